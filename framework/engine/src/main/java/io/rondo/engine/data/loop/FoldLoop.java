@@ -81,16 +81,30 @@ public abstract class FoldLoop {
         }
     }
 
-    /** @param groups the group of each of the rows */
-    public final void run(int[] rows, int[] groups, int count, Cursor cursor) throws Exception {
+    /** Takes rows whose groups have a state. */
+    public interface Merging {
+        void merge(int[] rows, int[] groups, int count) throws Exception;
+    }
+
+    /**
+     * @param groups the group of each of the rows
+     * @param inPlace null unless it takes the place of this loop for the groups that have a state
+     */
+    public final void run(int[] rows, int[] groups, int count, Cursor cursor, Merging inPlace) throws Exception {
         if (waiting == 0) {
+            mergeAll(rows, groups, count, cursor, inPlace);
+        } else {
+            use(columns);
+            mergeAll(otherRows, otherGroups, begin(rows, groups, count, cursor), cursor, inPlace);
+        }
+    }
+
+    private void mergeAll(int[] rows, int[] groups, int count, Cursor cursor, Merging inPlace) throws Exception {
+        if (inPlace == null) {
             use(merging);
             merge(rows, groups, count, cursor);
         } else {
-            use(columns);
-            int others = begin(rows, groups, count, cursor);
-            use(merging);
-            merge(otherRows, otherGroups, others, cursor);
+            inPlace.merge(rows, groups, count);
         }
     }
 

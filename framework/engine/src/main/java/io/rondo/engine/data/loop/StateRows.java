@@ -137,9 +137,9 @@ public final class StateRows {
             return words.numbers;
         }
 
-        /** Where the primitives of a group begin among these. */
+        /** Where the primitives of a group begin among these; or the row of a state that has none here. */
         public int start(int group) {
-            return group * stride + place.first;
+            return place == null ? group : group * stride + place.first;
         }
 
         /** Whether a column is the state's own, with a row for each group. */

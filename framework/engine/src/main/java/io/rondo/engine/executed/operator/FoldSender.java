@@ -2,8 +2,10 @@ package io.rondo.engine.executed.operator;
 
 import io.rondo.api.Emitter;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.loop.ColumnFold;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.FoldLoop;
+import io.rondo.engine.data.loop.MapLoop;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.shuffle.EncodedKey;
@@ -16,7 +18,6 @@ import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.recorded.aggregate.Columnar;
 import io.rondo.engine.recorded.aggregate.Spillable;
 import io.rondo.engine.recorded.aggregate.Spills;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -83,12 +84,18 @@ final class FoldSender implements BatchOperator {
             this.table = GroupTable.ofStates(fold.keys(), fold.values(), fold.columnar());
             this.merge = ranking(fold.columnar().ranking().get());
         } else {
-            List<Argument> arguments = fold.columnar().parts().stream()
-                    .map(part -> Argument.of(part.of(), fold.values()))
-                    .toList();
-            FoldTable states = new FoldTable(fold.keys(), fold.columnar(), inputs(arguments));
+            List<Feed> feeds = fold.columnar().parts().stream().map(this::feed).toList();
+            FoldTable states = new FoldTable(
+                    fold.keys(),
+                    fold.columnar(),
+                    feeds.stream().map(Feed::input).toList());
             this.table = states;
-            this.merge = partByPart(states, arguments);
+            this.merge = batch -> {
+                for (int part = 0; part < feeds.size(); part++) {
+                    Column[] values = feeds.get(part).values.of(batch);
+                    states.merge(part, values, batch.rows(), batch.count(), batch.enter(host.cursor()));
+                }
+            };
         }
         this.maxBytes = maxBytes;
         this.encodedKey = fold.keys().isPacked() ? new EncodedKey(fold.keys().codec(0)) : null;
@@ -101,31 +108,38 @@ final class FoldSender implements BatchOperator {
         host.reserve(maxBytes);
     }
 
-    /** A part whose function only returns a component is given that column. */
-    private List<FoldTable.Input> inputs(List<Argument> arguments) {
-        List<FoldTable.Input> inputs = new ArrayList<>();
-        for (Columnar.Part part : fold.columnar().parts()) {
-            Argument argument = arguments.get(inputs.size());
-            Shape column = argument.resultsAsColumn();
-            inputs.add(
-                    column == null
-                            ? new FoldTable.Input(argument.shape(), part.of(), part.start())
-                            : new FoldTable.Input(column, FoldLoop.SAME, part.start()));
-        }
-        return inputs;
+    private interface Values {
+        Column[] of(Batch batch) throws Exception;
     }
 
-    private BatchOperator partByPart(FoldTable states, List<Argument> arguments) {
-        List<Shape> columns = arguments.stream().map(Argument::resultsAsColumn).toList();
-        return batch -> {
-            for (int part = 0; part < arguments.size(); part++) {
-                Argument argument = arguments.get(part);
-                Column[] values = columns.get(part) == null
-                        ? batch.values(argument.shape())
-                        : argument.results(batch, host.cursor());
-                states.merge(part, values, batch.rows(), batch.count(), batch.enter(host.cursor()));
-            }
-        };
+    /** What a part of the fold is given. */
+    private record Feed(FoldTable.Input input, Values values) {}
+
+    /** A part gets the results of its function as a column if they are one already, or if it adds a column in place. */
+    private Feed feed(Columnar.Part part) {
+        Argument argument = Argument.of(part.of(), fold.values());
+        Shape column = argument.resultsAsColumn();
+        ColumnFold inPlace = part.inPlace().orElse(null);
+        if (column != null) {
+            boolean suits = inPlace != null && inPlace.type() == column.type();
+            return new Feed(
+                    new FoldTable.Input(column, FoldLoop.SAME, part.start(), suits ? inPlace : null),
+                    batch -> argument.results(batch, host.cursor()));
+        } else if (inPlace == null
+                || (inPlace.type() == Double.class && part.state().type() == Object.class)) {
+            // A state that keeps its doubles sends the bits of a NaN as they came, and a setter would change them.
+            return new Feed(
+                    new FoldTable.Input(argument.shape(), part.of(), part.start(), null),
+                    batch -> batch.values(argument.shape()));
+        }
+        RowGetter getter = argument.shape().getter();
+        NarrowSteps.Results results = NarrowSteps.Results.of(Shape.of(inPlace.type()));
+        MapLoop loop = MapLoop.of(part.of(), getter, results.setter());
+        return new Feed(new FoldTable.Input(Shape.of(inPlace.type()), FoldLoop.SAME, part.start(), inPlace), batch -> {
+            getter.bind(batch.values(argument.shape()));
+            loop.run(batch.rows(), batch.count(), batch.enter(host.cursor()));
+            return results.columns();
+        });
     }
 
     /** The ranks take the place of the keys, which have found their groups. */

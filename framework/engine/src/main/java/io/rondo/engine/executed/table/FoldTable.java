@@ -2,6 +2,7 @@ package io.rondo.engine.executed.table;
 
 import io.rondo.api.Function1;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.loop.ColumnFold;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.FoldLoop;
 import io.rondo.engine.data.loop.RowGetter;
@@ -34,6 +35,11 @@ public final class FoldTable extends GroupTable {
 
     private int capacity;
 
+    /** The rows of a batch whose values are not null, and their groups. */
+    private final int[] presentRows = new int[Column.BATCH_ROWS];
+
+    private final int[] presentGroups = new int[Column.BATCH_ROWS];
+
     /** The groups that {@link #bytes} has counted, and the rows that were added since it counted the first. */
     private int weighed;
 
@@ -41,15 +47,24 @@ public final class FoldTable extends GroupTable {
     private long rowsInAll;
     private long bytes;
 
-    /** @param sums null unless the part adds a column of decimals, or their totals */
-    private record Part(Shape shape, StateRows.State state, RowGetter values, FoldLoop loop, DecimalSums sums) {
+    /**
+     * @param sums null unless the part adds a column of decimals, or their totals
+     * @param inPlace as in {@link Input}
+     */
+    private record Part(
+            Shape shape, StateRows.State state, RowGetter values, FoldLoop loop, DecimalSums sums, ColumnFold inPlace) {
         Column[] states() {
             return state.columns();
         }
     }
 
-    /** The values that a part is given, and how a state is made of one; see {@link Columnar.Part}. */
-    public record Input(Shape values, Function1<Object, Object> of, Function1<Object, Object> start) {}
+    /**
+     * The values that a part is given, and how a state is made of one; see {@link Columnar.Part}.
+     *
+     * @param inPlace null unless the values are one column, which it can add to the states
+     */
+    public record Input(
+            Shape values, Function1<Object, Object> of, Function1<Object, Object> start, ColumnFold inPlace) {}
 
     public FoldTable(Shape keyShape, Columnar fold, List<Input> inputs) {
         super(keyShape, fold.parts().stream().map(Columnar.Part::state).toList());
@@ -65,8 +80,8 @@ public final class FoldTable extends GroupTable {
                     && (input.values.type() == BigDecimal.class || input.start == FoldLoop.SAME)
                     && input.of == FoldLoop.SAME;
             FoldLoop loop = FoldLoop.of(input.of, input.start, part.merge(), in, getter, state.setter());
-            parts.add(
-                    new Part(part.state(), state, in, loop, addsDecimals ? new DecimalSums(state, loop::begun) : null));
+            DecimalSums sums = addsDecimals ? new DecimalSums(state, loop::begun) : null;
+            parts.add(new Part(part.state(), state, in, loop, sums, input.inPlace));
         }
         this.range = new ColumnBuffer(ofStates.width(), 0);
     }
@@ -199,7 +214,22 @@ public final class FoldTable extends GroupTable {
         }
         part.values.bind(values);
         part.loop.bind(part.states(), part.shape.isRecord(), capacity);
-        part.loop.run(rows, groups, count, cursor);
+        FoldLoop.Merging inPlace = (some, theirs, number) -> addInPlace(part, values[0], some, theirs, number);
+        part.loop.run(rows, groups, count, cursor, part.inPlace == null ? null : inPlace);
+    }
+
+    private void addInPlace(Part part, Column values, int[] rows, int[] groups, int count) {
+        if (values.numbers != null && values.nulls == null) {
+            part.inPlace.add(values, rows, groups, count, part.state);
+            return;
+        }
+        int present = 0;
+        for (int i = 0; i < count; i++) { // without a branch, which the processor could not predict
+            presentRows[present] = rows[i];
+            presentGroups[present] = groups[i];
+            present += values.isNull(rows[i]) ? 0 : 1;
+        }
+        part.inPlace.add(values, presentRows, presentGroups, present, part.state);
     }
 
     /**

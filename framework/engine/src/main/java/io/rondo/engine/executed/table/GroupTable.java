@@ -42,7 +42,7 @@ public abstract sealed class GroupTable permits FoldTable, TopTable {
                         keys,
                         fold,
                         fold.parts().stream()
-                                .map(part -> new FoldTable.Input(part.state(), FoldLoop.SAME, FoldLoop.SAME))
+                                .map(part -> new FoldTable.Input(part.state(), FoldLoop.SAME, FoldLoop.SAME, null))
                                 .toList());
     }
 

@@ -1,9 +1,11 @@
 package io.rondo.engine.recorded.aggregate;
 
+import io.rondo.api.Aggregated;
 import io.rondo.api.Combiner;
 import io.rondo.api.Function1;
 import io.rondo.api.Function2;
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.loop.ColumnFold;
 import io.rondo.engine.data.loop.Shape;
 import java.util.Comparator;
 import java.util.List;
@@ -30,6 +32,15 @@ public record Columnar(
         this(parts, partial, result, Optional.empty());
     }
 
+    /** A {@code result} that gives the key and an {@link Aggregated} to a function of the user's, and does nothing else. */
+    public record ByName(Object function, Function2<Object, Object[], Object> result)
+            implements Function2<Object, Object[], Object> {
+        @Override
+        public Object apply(Object key, Object[] all) throws Exception {
+            return result.apply(key, all);
+        }
+    }
+
     /**
      * Keeps the values of each group that have the largest ranks.
      *
@@ -46,7 +57,8 @@ public record Columnar(
     /** Merges whole values, which lie in columns of the given shape. */
     public static Columnar ofValues(Combiner<Object> merge, Shape states) {
         Function1<Object, Object> present = value -> Objects.requireNonNull(value, "a value to be folded is null");
-        Part part = new Part(present, Statistic.SAME, merge, states, Statistic.SAME, DataType.of(states.type()));
+        Part part = new Part(
+                present, Statistic.SAME, merge, states, Statistic.SAME, DataType.of(states.type()), Optional.empty());
         return new Columnar(List.of(part), all -> all[0], Optional.empty());
     }
 
@@ -59,6 +71,7 @@ public record Columnar(
      * @param state quickest as a box or a record of primitives; mutable ones belong to the table
      * @param finish makes the result of a state, which is null if all values were skipped
      * @param type of the result
+     * @param inPlace a quicker way to the same states, for results of {@code of} that lie in a column
      */
     public record Part(
             Function1<Object, Object> of,
@@ -66,5 +79,6 @@ public record Columnar(
             Combiner<Object> merge,
             Shape state,
             Function1<Object, Object> finish,
-            DataType type) {}
+            DataType type,
+            Optional<ColumnFold> inPlace) {}
 }

@@ -1,12 +1,17 @@
 package io.rondo.engine.recorded.aggregate;
 
 import io.rondo.api.codec.ByteView;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.FunctionCodec;
+import io.rondo.engine.data.loop.ColumnFold;
+import io.rondo.engine.data.loop.StateRows;
 import io.rondo.engine.data.shuffle.TableHash;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.bytes.ByteScan;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -44,19 +49,12 @@ final class DistinctValues extends KeptValues {
     }
 
     /** For one thread. */
-    static Statistic count(Codec<Object> values, Spills spills) {
-        ByteOutput value = new ByteOutput(64);
-        ByteOutput entry = new ByteOutput(64);
-        return new Statistic(
-                one -> {
-                    value.position = 0;
-                    values.write(one, value);
-                    entry.position = 0;
-                    entry.writeLength(value.position);
-                    entry.write(value.bytes, 0, value.position);
-                    return new DistinctValues(Arrays.copyOf(entry.bytes, entry.position), 1);
-                },
-                (left, right) -> ((DistinctValues) left).addAll((DistinctValues) right, spills),
+    static Statistic count(DataType type, Spills spills) {
+        Codec<Object> values = Codecs.key(type);
+        Additions additions = new Additions(type.type(), values);
+        Statistic count = new Statistic(
+                additions::alone,
+                (left, right) -> ((DistinctValues) left).addAll((DistinctValues) right, additions, spills),
                 new FunctionCodec<>(
                         "set of " + values.name(),
                         false,
@@ -66,6 +64,91 @@ final class DistinctValues extends KeptValues {
                 state -> ((DistinctValues) state).result(spills),
                 Statistic.ZERO,
                 DataType.of(Long.class));
+        boolean inPlace = type.type() == String.class || type.type() == Long.class || type.type() == Integer.class;
+        return inPlace ? count.with(additions) : count;
+    }
+
+    /** Adds several entries at a time, to one set or to many, so that the processor waits for their cache misses at once. */
+    private static final class Additions extends ColumnFold {
+        private static final int AT_ONCE = 64;
+        private static final int MAX_BYTES_AT_ONCE = 1 << 16;
+
+        private final Codec<Object> codec;
+        private final ByteOutput value = new ByteOutput(64);
+        private final ByteOutput encoded = new ByteOutput(64);
+
+        private final DistinctValues[] sets = new DistinctValues[AT_ONCE];
+        private final int[] hashes = new int[AT_ONCE];
+        private final long[] found = new long[AT_ONCE];
+
+        /** Where each entry starts; the element after the last is the end of the last. */
+        private final int[] starts = new int[AT_ONCE + 1];
+
+        @SuppressWarnings("unused") // see Column.readAhead
+        private long touched;
+
+        Additions(Class<?> type, Codec<Object> codec) {
+            super(type);
+            this.codec = codec;
+        }
+
+        DistinctValues alone(Object one) {
+            encoded.position = 0;
+            encode(one);
+            return new DistinctValues(Arrays.copyOf(encoded.bytes, encoded.position), 1);
+        }
+
+        private void encode(Object one) {
+            value.position = 0;
+            codec.write(one, value);
+            encoded.writeLength(value.position);
+            encoded.write(value.bytes, 0, value.position);
+        }
+
+        @Override
+        public void add(Column values, int[] rows, int[] groups, int count, StateRows.State states) {
+            for (int i = 0; i < count; ) {
+                encoded.position = 0;
+                starts[0] = 0;
+                int some = 0;
+                for (; some < AT_ONCE && i < count && encoded.position < MAX_BYTES_AT_ONCE; i++) {
+                    encode(values.get(rows[i], type()));
+                    sets[some] = (DistinctValues) states.columns()[0].objects[groups[i]];
+                    starts[++some] = encoded.position;
+                }
+                add(encoded.bytes, some);
+            }
+        }
+
+        void addAll(DistinctValues set, DistinctValues other) {
+            for (int from = 0, some; from < other.end; from = starts[some]) {
+                starts[0] = from;
+                for (some = 0; some < AT_ONCE && starts[some] < other.end; some++) {
+                    sets[some] = set;
+                    starts[some + 1] = other.endOfEntry(starts[some]);
+                }
+                add(other.entries, some);
+            }
+        }
+
+        private void add(byte[] bytes, int count) {
+            for (int i = 0; i < count; i++) {
+                sets[i].requireTable();
+                hashes[i] = hash(bytes, starts[i], starts[i + 1]);
+            }
+            for (int i = 0; i < count; i++) {
+                found[i] = sets[i].slots[hashes[i] & (sets[i].slots.length - 1)];
+            }
+            long sum = 0;
+            for (int i = 0; i < count; i++) {
+                sum += sets[i].end == 0 ? 0 : sets[i].entries[Math.max(0, startOf(found[i]))];
+            }
+            touched += sum;
+            for (int i = 0; i < count; i++) {
+                sets[i].add(bytes, starts[i], starts[i + 1], hashes[i]);
+                sets[i] = null;
+            }
+        }
     }
 
     private long result(Spills spills) {
@@ -78,10 +161,16 @@ final class DistinctValues extends KeptValues {
         return distinct;
     }
 
-    private DistinctValues addAll(DistinctValues other, Spills spills) {
+    private DistinctValues addAll(DistinctValues other, Additions additions, Spills spills) {
         if (other.count > 1 || other.spilled != null) {
             beginMerge(other.spilled, other.end, spills);
         }
+        requireTable();
+        additions.addAll(this, other);
+        return this;
+    }
+
+    private void requireTable() {
         if (slots.length == 0) {
             slots = new long[Math.max(FIRST_SLOTS, 2 * Integer.highestOneBit(count + count / 2))];
             for (int from = 0, to; from < end; from = to) {
@@ -89,14 +178,12 @@ final class DistinctValues extends KeptValues {
                 place(slot(hash(entries, from, to), from));
             }
         }
-        for (int from = 0, to; from < other.end; from = to) {
-            to = other.endOfEntry(from);
-            add(other.entries, from, to);
-        }
-        return this;
     }
 
     private int endOfEntry(int start) {
+        if (entries[start] >= 0) {
+            return start + 1 + entries[start];
+        }
         ByteInput in = new ByteInput().reset(entries, start, end - start);
         int length = in.readLength();
         return in.position + length;
@@ -118,13 +205,14 @@ final class DistinctValues extends KeptValues {
         return (int) slot - 1;
     }
 
-    private void add(byte[] bytes, int from, int to) {
-        int hash = hash(bytes, from, to);
+    private void add(byte[] bytes, int from, int to, int hash) {
         int mask = slots.length - 1;
         int index = hash & mask;
         for (; slots[index] != 0; index = (index + 1) & mask) {
             int known = startOf(slots[index]);
-            if (hashOf(slots[index]) == hash && Arrays.equals(entries, known, endOfEntry(known), bytes, from, to)) {
+            if (hashOf(slots[index]) == hash
+                    && to - from <= end - known
+                    && ByteScan.equal(entries, known, bytes, from, to - from)) { // with the lengths
                 return;
             }
         }

@@ -1,6 +1,7 @@
 package io.rondo.engine.recorded.aggregate;
 
 import io.rondo.api.Function1;
+import io.rondo.engine.data.loop.ColumnFold;
 import io.rondo.engine.recorded.aggregate.Sums.Wide;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -133,6 +134,18 @@ final class Means {
                     all, sum + other.sum, squares + other.squares + distance * distance * count * other.count / all);
         }
 
+        /** Adds the bits of a double to one whose components lie side by side. */
+        static void add(long[] states, int at, long number) {
+            Moments both = new Moments(
+                            states[at],
+                            Double.longBitsToDouble(states[at + 1]),
+                            Double.longBitsToDouble(states[at + 2]))
+                    .plus(new Moments(1, Double.longBitsToDouble(number), 0));
+            states[at] = both.count;
+            states[at + 1] = Double.doubleToLongBits(both.sum);
+            states[at + 2] = Double.doubleToLongBits(both.squares);
+        }
+
         Double deviation() {
             return count == 1 ? null : Math.sqrt(squares / (count - 1));
         }
@@ -150,7 +163,7 @@ final class Means {
 
     private static Statistic of(Class<?> numbers, Function1<Object, Object> finish, Class<?> result) {
         if (numbers == Double.class || numbers == Float.class) {
-            return Statistic.immutable(
+            Statistic mean = Statistic.immutable(
                     OfDoubles.class,
                     numbers == Double.class
                             ? one -> new OfDoubles(1, (Double) one)
@@ -158,13 +171,23 @@ final class Means {
                     (left, right) -> ((OfDoubles) left).plus((OfDoubles) right),
                     finish,
                     result);
+            return numbers == Float.class
+                    ? mean
+                    : mean.with(ColumnFold.of(numbers, (states, at, number) -> {
+                        states[at]++;
+                        Sums.addDouble(states, at + 1, number);
+                    }));
         } else if (numbers == Long.class || numbers == Integer.class) {
             return Statistic.immutable(
-                    OfLongs.class,
-                    numbers == Long.class ? one -> OfLongs.of((Long) one) : one -> OfLongs.of((Integer) one),
-                    (left, right) -> ((OfLongs) left).plus((OfLongs) right),
-                    finish,
-                    result);
+                            OfLongs.class,
+                            numbers == Long.class ? one -> OfLongs.of((Long) one) : one -> OfLongs.of((Integer) one),
+                            (left, right) -> ((OfLongs) left).plus((OfLongs) right),
+                            finish,
+                            result)
+                    .with(ColumnFold.of(numbers, (states, at, number) -> {
+                        states[at]++;
+                        Wide.add(states, at + 1, number);
+                    }));
         } else if (numbers == BigDecimal.class) {
             return Statistic.immutable(
                     OfDecimals.class,
@@ -181,13 +204,15 @@ final class Means {
                 result);
     }
 
-    static Statistic deviation() {
-        return Statistic.immutable(
+    /** @param numbers a class that all numbers belong to */
+    static Statistic deviation(Class<?> numbers) {
+        Statistic deviation = Statistic.immutable(
                 Moments.class,
                 one -> new Moments(1, ((Number) one).doubleValue(), 0),
                 (left, right) -> ((Moments) left).plus((Moments) right),
                 state -> ((Moments) state).deviation(),
                 Double.class);
+        return numbers == Double.class ? deviation.with(ColumnFold.of(numbers, Moments::add)) : deviation;
     }
 
     static BigDecimal rounded(Total total, int scale) {

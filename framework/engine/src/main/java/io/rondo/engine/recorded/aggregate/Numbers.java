@@ -2,8 +2,11 @@ package io.rondo.engine.recorded.aggregate;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.codec.ByteView;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.FunctionCodec;
+import io.rondo.engine.data.loop.ColumnFold;
+import io.rondo.engine.data.loop.StateRows;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.nio.ByteBuffer;
@@ -36,11 +39,12 @@ final class Numbers extends KeptValues {
         this.inTail = numbers.length;
     }
 
-    static Statistic percentile(double fraction, Spills spills) {
+    /** @param numbers a class that all numbers belong to */
+    static Statistic percentile(Class<?> numbers, double fraction, Spills spills) {
         if (!(fraction >= 0 && fraction <= 1)) {
             throw new IllegalPlan("percentile(…, " + fraction + "): give a fraction from 0 to 1, such as 0.95.");
         }
-        return new Statistic(
+        Statistic percentile = new Statistic(
                 one -> new Numbers(((Number) one).doubleValue()),
                 (left, right) -> ((Numbers) left).addAll((Numbers) right, spills),
                 new FunctionCodec<>(
@@ -49,15 +53,37 @@ final class Numbers extends KeptValues {
                 state -> ((Numbers) state).at(fraction),
                 Statistic.NULL,
                 DataType.of(Double.class));
+        boolean inPlace = numbers == Double.class || numbers == Long.class || numbers == Integer.class;
+        return inPlace ? percentile.with(new Appending(numbers)) : percentile;
+    }
+
+    private static final class Appending extends ColumnFold {
+        Appending(Class<?> numbers) {
+            super(numbers);
+        }
+
+        @Override
+        public void add(Column values, int[] rows, int[] groups, int count, StateRows.State states) {
+            Object[] all = states.columns()[0].objects;
+            boolean whole = type() != Double.class;
+            for (int i = 0; i < count; i++) {
+                long number = values.numbers[rows[i]];
+                ((Numbers) all[groups[i]]).add(whole ? (double) number : Double.longBitsToDouble(number));
+            }
+        }
+    }
+
+    private void add(double number) {
+        if (inTail == tail.length) {
+            makeRoom(1);
+        }
+        tail[inTail++] = number;
     }
 
     /** It lets neither the state of a single row nor its array escape, so that the JIT compiler allocates none. */
     private Numbers addAll(Numbers other, Spills spills) {
         if (other.inTail == 1 && other.fullBlocks.isEmpty() && other.spilled == null) {
-            if (inTail == tail.length) {
-                makeRoom(1);
-            }
-            tail[inTail++] = other.tail[0];
+            add(other.tail[0]);
         } else {
             addAll(other.fullBlocks, other.tail, other.inTail, other.spilled, spills);
         }
@@ -100,7 +126,9 @@ final class Numbers extends KeptValues {
         long count = inMemoryCount() + (spilled == null ? 0 : spilled.bytes() / Double.BYTES);
         double rank = fraction * (count - 1);
         if (count == inTail) {
-            return between(select((int) Math.floor(rank)), select((int) Math.ceil(rank)), rank);
+            int below = (int) Math.floor(rank);
+            double number = select(below);
+            return between(number, rank == below ? number : leastFrom(below + 1), rank);
         }
         RadixSelect below = new RadixSelect((long) Math.floor(rank));
         RadixSelect above = new RadixSelect((long) Math.ceil(rank));
@@ -165,6 +193,15 @@ final class Numbers extends KeptValues {
         }
         Arrays.sort(tail, from, to);
         return tail[rank];
+    }
+
+    /** The least number from a place on. After {@link #select}, none of these is less than the one before them. */
+    private double leastFrom(int from) {
+        int least = from;
+        for (int i = from + 1; i < inTail; i++) {
+            least = Double.compare(tail[i], tail[least]) < 0 ? i : least;
+        }
+        return tail[least];
     }
 
     /** Moves the numbers of a range that are at most the bound to its start, without a branch, and returns their end. */

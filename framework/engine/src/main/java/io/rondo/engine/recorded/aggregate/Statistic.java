@@ -10,6 +10,7 @@ import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.FunctionCodec;
 import io.rondo.engine.data.codec.Orders;
 import io.rondo.engine.data.codec.ResultTypes;
+import io.rondo.engine.data.loop.ColumnFold;
 import io.rondo.engine.data.loop.Shape;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -30,6 +31,7 @@ import java.util.function.UnaryOperator;
  * @param immutableState the type of the states; empty if they are mutable
  * @param ofNothing makes the result if all values were null
  * @param type of the result
+ * @param inPlace as in {@link Columnar.Part}
  */
 record Statistic(
         Function1<Object, Object> start,
@@ -38,13 +40,34 @@ record Statistic(
         Optional<DataType> immutableState,
         Function1<Object, Object> finish,
         Callable<Object> ofNothing,
-        DataType type) {
+        DataType type,
+        Optional<ColumnFold> inPlace) {
     static final Function1<Object, Object> SAME = value -> value;
 
     static final Callable<Object> NULL = () -> null;
     static final Callable<Object> ZERO = () -> 0L;
 
     private static final DataType LONG = DataType.of(Long.class);
+
+    Statistic(
+            Function1<Object, Object> start,
+            Combiner<Object> merge,
+            Codec<Object> states,
+            Optional<DataType> immutableState,
+            Function1<Object, Object> finish,
+            Callable<Object> ofNothing,
+            DataType type) {
+        this(start, merge, states, immutableState, finish, ofNothing, type, Optional.empty());
+    }
+
+    Statistic with(ColumnFold fold) {
+        return new Statistic(start, merge, states, immutableState, finish, ofNothing, type, Optional.of(fold));
+    }
+
+    /** The same if the values are whole numbers, with an addition for those. */
+    private Statistic withWhole(Class<?> values, ColumnFold.Addition addition) {
+        return values == Long.class || values == Integer.class ? with(ColumnFold.of(values, addition)) : this;
+    }
 
     static Statistic of(Aggregate<?, ?> aggregate, Spills spills) {
         Function1<?, ?> of = aggregate.of();
@@ -56,9 +79,9 @@ record Statistic(
             case SUM -> Sums.of(ResultTypes.of(of, "sum").type());
             case MEAN -> Means.asDouble(ResultTypes.declared(of));
             case DECIMAL_MEAN -> Means.asDecimal(ResultTypes.declared(of), (Integer) arguments.get(0));
-            case DEVIATION -> Means.deviation();
-            case PERCENTILE -> Numbers.percentile((Double) arguments.get(0), spills);
-            case COUNT_DISTINCT -> DistinctValues.count(Codecs.key(ResultTypes.of(of, "countDistinct")), spills);
+            case DEVIATION -> Means.deviation(ResultTypes.declared(of));
+            case PERCENTILE -> Numbers.percentile(ResultTypes.declared(of), (Double) arguments.get(0), spills);
+            case COUNT_DISTINCT -> DistinctValues.count(ResultTypes.of(of, "countDistinct"), spills);
             case APPROXIMATE_DISTINCT -> approximateDistinct(Codecs.key(ResultTypes.of(of, "approximateDistinct")));
             case FOLD -> fold(ResultTypes.of(of, "fold"), arguments);
             case MIN_BY, MAX_BY -> Extreme.statistic(aggregate);
@@ -97,7 +120,7 @@ record Statistic(
         Shape state = immutableState
                 .map(immutable -> Shape.of(immutable.type()))
                 .orElseGet(() -> Shape.ofMutable(states, UnaryOperator.identity()));
-        return new Columnar.Part(of, start, merge, state, this::result, type);
+        return new Columnar.Part(of, start, merge, state, this::result, type, inPlace);
     }
 
     /** Unlike a Long, which may come from a cache, the JIT compiler can keep it in a register. */
@@ -131,7 +154,8 @@ record Statistic(
         } else {
             smaller = (left, right) -> order.compare(right, left) < 0 ? right : left;
         }
-        return ofValues(type, smaller, SAME, type);
+        return ofValues(type, smaller, SAME, type)
+                .withWhole(type.type(), (states, at, number) -> states[at] = Math.min(states[at], number));
     }
 
     /** In the order of keys NaN is the largest number, which Math.max respects and Math.min does not. */
@@ -155,7 +179,8 @@ record Statistic(
         } else {
             larger = (left, right) -> order.compare(right, left) > 0 ? right : left;
         }
-        return ofValues(type, larger, SAME, type);
+        return ofValues(type, larger, SAME, type)
+                .withWhole(type.type(), (states, at, number) -> states[at] = Math.max(states[at], number));
     }
 
     /** @param functions the user's merge, and perhaps a finish */

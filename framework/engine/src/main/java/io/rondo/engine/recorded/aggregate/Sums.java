@@ -3,6 +3,7 @@ package io.rondo.engine.recorded.aggregate;
 import static io.rondo.engine.recorded.aggregate.Statistic.SAME;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.data.loop.ColumnFold;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 
@@ -18,6 +19,13 @@ final class Sums {
 
         Wide plus(Wide other) {
             return new Wide(high + other.high + carry(low, other.low), low + other.low);
+        }
+
+        /** Adds to one whose components lie side by side. */
+        static void add(long[] states, int at, long number) {
+            Wide sum = new Wide(states[at], states[at + 1]).plus(of(number));
+            states[at] = sum.high;
+            states[at + 1] = sum.low;
         }
 
         /** 1 if the unsigned sum needs a 65th bit, else 0 (Hacker's Delight, 2-16). */
@@ -38,18 +46,20 @@ final class Sums {
     static Statistic of(Class<?> type) {
         if (type == Integer.class) {
             return Statistic.immutable(
-                    Long.class,
-                    one -> ((Integer) one).longValue(),
-                    (left, right) -> Math.addExact((Long) left, (Long) right),
-                    sum -> toInt((Long) sum),
-                    type);
+                            Long.class,
+                            one -> ((Integer) one).longValue(),
+                            (left, right) -> Math.addExact((Long) left, (Long) right),
+                            sum -> toInt((Long) sum),
+                            type)
+                    .with(ColumnFold.of(type, (states, at, number) -> states[at] = Math.addExact(states[at], number)));
         } else if (type == Long.class) {
             return Statistic.immutable(
-                    Wide.class,
-                    one -> Wide.of((Long) one),
-                    (left, right) -> ((Wide) left).plus((Wide) right),
-                    sum -> toLong((Wide) sum),
-                    type);
+                            Wide.class,
+                            one -> Wide.of((Long) one),
+                            (left, right) -> ((Wide) left).plus((Wide) right),
+                            sum -> toLong((Wide) sum),
+                            type)
+                    .with(ColumnFold.of(type, Wide::add));
         } else if (type == Float.class) {
             return Statistic.immutable(
                     Double.class,
@@ -58,7 +68,8 @@ final class Sums {
                     sum -> ((Double) sum).floatValue(),
                     type);
         } else if (type == Double.class) {
-            return Statistic.immutable(type, SAME, (left, right) -> (Double) left + (Double) right, SAME, type);
+            return Statistic.immutable(type, SAME, (left, right) -> (Double) left + (Double) right, SAME, type)
+                    .with(ColumnFold.of(type, Sums::addDouble));
         } else if (type == BigInteger.class) {
             return Statistic.immutable(
                     type, SAME, (left, right) -> ((BigInteger) left).add((BigInteger) right), SAME, type);
@@ -68,6 +79,11 @@ final class Sums {
         }
         throw new IllegalPlan(
                 "sum cannot add values of " + type.getName() + ". Let its function return a long or a double.");
+    }
+
+    /** Both doubles are their bits. */
+    static void addDouble(long[] states, int at, long number) {
+        states[at] = Double.doubleToLongBits(Double.longBitsToDouble(states[at]) + Double.longBitsToDouble(number));
     }
 
     private static int toInt(long sum) {

@@ -276,8 +276,8 @@ class TablesTest {
 
     private List<Row> folded(Keys keys, List<Row> rows, long maxBytes) throws Exception {
         DataType type = DataType.of(Long.class);
-        Columnar.Part sum =
-                new Columnar.Part(v -> v, v -> v, (a, b) -> (Long) a + (Long) b, Shape.of(Long.class), v -> v, type);
+        Columnar.Part sum = new Columnar.Part(
+                v -> v, v -> v, (a, b) -> (Long) a + (Long) b, Shape.of(Long.class), v -> v, type, Optional.empty());
         Layout layout = keys.withValues(Long.class);
         Fold fold =
                 new Fold(layout.keys(), layout.values(), new Columnar(List.of(sum), all -> all[0], Optional.empty()));
