@@ -137,8 +137,8 @@ record NarrowSteps(Cursor cursor, LentCalls lent) {
         PassingColumns passing = PassingColumns.of(
                         function, List.of(values), shape, CopiedComponents.NONE, results.columns)
                 .orElse(null);
-        BatchOperator rest = passing == null
-                ? null
+        BatchOperator rest = passing == null || !passing.needsCalls()
+                ? batch -> {}
                 : apply(function, passing.read(0, values), new Results(results.columns, passing.setter()));
         return batch -> {
             boolean passes = passing != null && !PassingColumns.mayHaveNull(batch, values);

@@ -69,6 +69,11 @@ final class PassingColumns {
         return all;
     }
 
+    /** Whether the function must still be called. */
+    boolean needsCalls() {
+        return !copied.isAll();
+    }
+
     RowSetter setter() {
         return setter;
     }

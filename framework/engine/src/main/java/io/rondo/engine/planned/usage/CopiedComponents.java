@@ -19,8 +19,9 @@ import java.util.Optional;
  *
  * @param sources by component of the result; empty if the function computes it
  * @param read by parameter, the components that the function still needs
+ * @param isAll whether it does nothing else, so that it need not be called
  */
-public record CopiedComponents(List<Optional<Source>> sources, List<BitSet> read) {
+public record CopiedComponents(List<Optional<Source>> sources, List<BitSet> read, boolean isAll) {
     /** For {@code missing}, if all arguments are always there. */
     public static final int NONE = -1;
 
@@ -71,7 +72,8 @@ public record CopiedComponents(List<Optional<Source>> sources, List<BitSet> read
                         outcome -> tracer.use(outcome.components().get(index)));
             }
         }
-        return Optional.of(new CopiedComponents(sources, tracer.read))
+        boolean isAll = !tracer.doesMore && sources.stream().allMatch(Optional::isPresent);
+        return Optional.of(new CopiedComponents(sources, tracer.read, isAll))
                 .filter(found -> sources.stream().anyMatch(Optional::isPresent));
     }
 
@@ -93,7 +95,7 @@ public record CopiedComponents(List<Optional<Source>> sources, List<BitSet> read
             }
             sources.add(passes ? Optional.of(new Source(0, source)) : Optional.empty());
         }
-        return Optional.of(new CopiedComponents(sources, List.of(read)));
+        return Optional.of(new CopiedComponents(sources, List.of(read), false));
     }
 
     /** Only a setter gives all NaNs the same bits, as keys need them. */

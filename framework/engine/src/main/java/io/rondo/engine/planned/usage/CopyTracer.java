@@ -74,6 +74,9 @@ final class CopyTracer implements Walker.PathRules<CopyTracer.Symbol, List<CopyT
     private final Class<?> result;
     private final String canonical;
     private final CallGraph calls = new CallGraph();
+    /** Whether the function does anything besides taking components and constructing the record. */
+    boolean doesMore;
+
     private boolean creates;
     private int missing;
     private int runs;
@@ -140,6 +143,7 @@ final class CopyTracer implements Walker.PathRules<CopyTracer.Symbol, List<CopyT
             return List.of(path.next(Simple.RESULT));
         }
         require(!hasRecord(operation.operands()));
+        doesMore = true;
         operation.operands().forEach(this::use);
         if (at instanceof JumpInsnNode) {
             return opcode == Opcodes.GOTO ? List.of(path.jump(true)) : List.of(path.jump(true), path.jump(false));
@@ -171,6 +175,7 @@ final class CopyTracer implements Walker.PathRules<CopyTracer.Symbol, List<CopyT
             require(callee != null && callee.code().tryCatchBlocks.isEmpty());
             return path.enter(callee);
         }
+        doesMore = true;
         arguments.forEach(this::use);
         return path.next(call.desc.endsWith(")V") ? null : Simple.OTHER);
     }

@@ -1,6 +1,8 @@
 package io.rondo.engine.planned.usage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Function1;
 import io.rondo.api.Function2;
@@ -56,6 +58,33 @@ class CopiedComponentsTest {
         assertEquals("0.0 0.1 0.2 reads [{}]", ofOrder(Order::line));
         assertEquals("0.0 0.1 - reads [{}]", ofOrder(order -> Line.of(order.id(), order.note())));
         assertEquals("0.0 1.0 1.1 reads [{}, {}]", ofJoin(Line::new, CopiedComponents.NONE));
+    }
+
+    private static boolean onlyCopies(Function1<Order, Line> function) {
+        return CopiedComponents.of(function, List.of(Order.class), Line.class, CopiedComponents.NONE)
+                .orElseThrow()
+                .isAll();
+    }
+
+    @Test
+    void onlyAFunctionThatDoesNothingButCopyNeedsNoCall() {
+        assertTrue(onlyCopies(order -> new Line(order.id(), order.note(), order.count())));
+        assertTrue(onlyCopies(Order::line));
+        assertFalse(onlyCopies(order -> Line.of(order.id(), order.note())));
+        assertFalse(onlyCopies(order -> {
+            KEPT.clear();
+            return order.line();
+        }));
+        assertFalse(onlyCopies(order -> {
+            Thread.dumpStack();
+            return order.line();
+        }));
+        assertFalse(onlyCopies(order -> {
+            if (order.count() < 0) {
+                throw new IllegalStateException();
+            }
+            return order.line();
+        }));
     }
 
     @Test
