@@ -48,6 +48,8 @@ class AggregatesInBatchesTest {
         }
     }
 
+    record Visits(Integer number, long sales, String town) {}
+
     static final class Sales implements Program {
         @Override
         public void define(Plan plan, Args args) {
@@ -62,11 +64,33 @@ class AggregatesInBatchesTest {
                             .aggregate(countDistinct(Sale::customer))
                             .mapWithKey((shop, customers) -> (shop == null ? "none" : shop.number()) + " " + customers)
                             .distinct();
+                case "copied keys" -> visits(sales.filter(sale -> sale.id() >= 1000));
+                case "null key" -> visitsOrNull(sales);
                 case "shops" -> sales.groupBy(sale -> sale.id() % 2).aggregate(countDistinct(Sale::shop));
                 case "all customers" -> sales.aggregate(countDistinct(Sale::customer));
                 case "all" -> summary(sales);
                 default -> summary(sales.filter(sale -> false));
             };
+        }
+
+        private static Dataset<?, ?> visits(Dataset<Long, Sale> sales) {
+            Aggregate<Sale, Long> count = count();
+            return sales.groupBy(Sale::shop)
+                    .aggregate(List.of(count), (shop, of) -> new Visits(shop.number(), of.get(count), shop.town()))
+                    .map(visits -> visits.town() + " " + visits.number() + " " + visits.sales())
+                    .distinct();
+        }
+
+        private static Dataset<?, ?> visitsOrNull(Dataset<Long, Sale> sales) {
+            Aggregate<Sale, Long> count = count();
+            return sales.groupBy(Sale::shop)
+                    .aggregate(
+                            List.of(count),
+                            (shop, of) -> shop == null
+                                    ? new Visits(0, of.get(count), "none")
+                                    : new Visits(shop.number(), of.get(count), shop.town()))
+                    .map(visits -> visits.town() + " " + visits.number() + " " + visits.sales())
+                    .distinct();
         }
 
         private static Dataset<Void, String> summary(Dataset<Long, Sale> sales) {
@@ -86,6 +110,8 @@ class AggregatesInBatchesTest {
     @ParameterizedTest
     @CsvSource({
         "customers, 2 700;3 0;none 700;null 700;",
+        "copied keys, town 2 1000;town 3 1000;town null 1000;",
+        "null key, none 0 1000;town 2 1000;town 3 1000;town null 1000;",
         "shops, 0:3;1:3;",
         "all customers, 700;",
         "all, [3000 2000 0 0.03 1999.5 0.015 0.0150 null];",

@@ -13,6 +13,7 @@ import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.NullFirstCodec;
 import io.rondo.engine.data.codec.Pair;
 import io.rondo.engine.data.codec.ResultTypes;
+import io.rondo.engine.recorded.aggregate.Columnar;
 import io.rondo.engine.recorded.aggregate.Extractions;
 import io.rondo.engine.recorded.aggregate.NamedResults;
 import io.rondo.engine.recorded.aggregate.Statistics;
@@ -32,18 +33,23 @@ import java.util.function.Supplier;
  *
  * @param result makes a group's result of its key and the results of the aggregates; empty if it is that of the only
  *     aggregate
+ * @param byName the user's function of a key and the named results, if {@code result} calls one
  * @param type of a group's result
  */
 record AggregateSteps(
         List<Aggregate<?, ?>> aggregates,
         Optional<Function2<Object, Object[], Object>> result,
+        Optional<Serializable> byName,
         Supplier<DataType> type) {
     private static final String VERB = "aggregate";
     private static final DataType VOID = DataType.of(Void.class);
 
     static AggregateSteps of(Aggregate<?, ?> aggregate) {
         return new AggregateSteps(
-                checked(Collections.singletonList(aggregate)), Optional.empty(), () -> Statistics.typeOf(aggregate));
+                checked(Collections.singletonList(aggregate)),
+                Optional.empty(),
+                Optional.empty(),
+                () -> Statistics.typeOf(aggregate));
     }
 
     /** @param function the user's function, which {@code result} calls */
@@ -52,7 +58,8 @@ record AggregateSteps(
             Serializable function,
             Function2<Object, Object[], Object> result) {
         Refusals.requireArgument(function, VERB);
-        return new AggregateSteps(checked(aggregates), Optional.of(result), () -> ResultTypes.of(function, VERB));
+        return new AggregateSteps(
+                checked(aggregates), Optional.of(result), Optional.empty(), () -> ResultTypes.of(function, VERB));
     }
 
     /** @param function the user's function, which {@code result} calls */
@@ -61,7 +68,10 @@ record AggregateSteps(
             Serializable function,
             Function2<Object, Aggregated, Object> result) {
         List<Aggregate<?, ?>> names = checked(aggregates);
-        return byPosition(names, function, (key, all) -> result.apply(key, new NamedResults(names, all.clone())));
+        AggregateSteps steps =
+                byPosition(names, function, (key, all) -> result.apply(key, new NamedResults(names, all.clone())));
+        return new AggregateSteps(
+                names, steps.result, Optional.of(function).filter(Function2.class::isInstance), steps.type);
     }
 
     private static List<Aggregate<?, ?>> checked(List<? extends Aggregate<?, ?>> aggregates) {
@@ -81,7 +91,10 @@ record AggregateSteps(
     }
 
     private Statistics statistics(Flow input) {
-        return new Statistics(aggregates, result, input.plan().spills());
+        return new Statistics(
+                aggregates,
+                result.map(own -> byName.isEmpty() ? own : new Columnar.ByName(byName.get(), own)),
+                input.plan().spills());
     }
 
     Flow ofEach(GroupSteps groups) {
@@ -121,7 +134,7 @@ record AggregateSteps(
 
     /** These steps with a count of the values that are not null in place of the only aggregate. */
     private AggregateSteps counting() {
-        return new AggregateSteps(List.of(Aggregates.count(value -> value)), result, type);
+        return new AggregateSteps(List.of(Aggregates.count(value -> value)), result, byName, type);
     }
 
     /** Replaces each value by what the only aggregate extracts from it. */

@@ -55,7 +55,9 @@ final class FoldOperators {
     }
 
     static BatchOperator aggregateResults(OperatorContext context) {
-        return new FoldResults(fold(context).columnar(), context.output(), context.cursor(), context.batches());
+        boolean passesKeys = context.task().graph().physical().version() >= FoldResults.KEYS_PASS_SINCE_LEVEL;
+        return new FoldResults(
+                fold(context).columnar(), context.output(), passesKeys, context.cursor(), context.batches());
     }
 
     static BatchOperator topResults(OperatorContext context) {
