@@ -24,6 +24,7 @@ final class BinaryChunkWriter extends ChunkWriter {
 
     private static final VarHandle PREFIXES = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final long MAX_CHAR_BYTES = 3;
+    private static final int AT_ONCE = 64;
 
     private final ScalarType type;
     private final boolean text;
@@ -35,6 +36,10 @@ final class BinaryChunkWriter extends ChunkWriter {
     private final PageBuffer plain = new PageBuffer();
 
     private BinaryDictionary dictionary = new BinaryDictionary();
+
+    // For the texts that are looked up at once.
+    private final int[] found = new int[AT_ONCE];
+    private final long[] words = new long[2 * AT_ONCE];
 
     BinaryChunkWriter(Leaf leaf, PageCompressor compressor) {
         super(leaf, compressor);
@@ -84,8 +89,15 @@ final class BinaryChunkWriter extends ChunkWriter {
         byte[] bytes = texts.packed.bytes;
         for (int i = from; i < to; i++) {
             int row = rows[i];
+            int place = (i - from) % AT_ONCE;
+            if (known == null && place == 0) {
+                dictionary.findShort(texts, rows, i, Math.min(AT_ONCE, to - i), found, words);
+            }
             if (texts.isNull(row)) {
                 addNull(0, 0);
+                continue;
+            } else if (known == null && found[place] >= 0) {
+                ids[values++] = found[place];
                 continue;
             } else if (known != null && known[(int) texts.codes[row]] > 0) {
                 ids[values++] = known[(int) texts.codes[row]] - 1;

@@ -5,6 +5,7 @@ import io.rondo.engine.data.shuffle.TableHash;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.ByteScan;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /** Numbers the distinct values of a column of bytes in the order in which they come. A hash table with linear probing. */
 final class BinaryDictionary {
@@ -18,6 +19,12 @@ final class BinaryDictionary {
 
     /** A shorter value lies wholly in its key. */
     private static final int KEY_BYTES = 2 * Long.BYTES;
+
+    /** By the length of a short value, the masks that leave it of two words. */
+    private static final long[] MASKS = IntStream.range(0, 2 * KEY_BYTES)
+            .map(i -> Math.max(0, i / 2 - i % 2 * Long.BYTES))
+            .mapToLong(bytes -> bytes >= Long.BYTES ? -1 : (1L << Byte.SIZE * bytes) - 1)
+            .toArray();
 
     private static final int MAX_CODES = 1 << 15;
     private static final int GOLDEN_RATIO = 0x9E3779B9;
@@ -77,6 +84,33 @@ final class BinaryDictionary {
                                             entries.bytes, starts[id] + Integer.BYTES, bytes, start, length)))) {
                 return id;
             }
+        }
+    }
+
+    /**
+     * Puts the ids of some listed texts into {@code ids}, from 0 on, and -1 where it does not find one at once. Each step
+     * is a short loop over all rows, so that the processor waits for many cache misses at once.
+     */
+    void findShort(Column texts, int[] rows, int from, int count, int[] ids, long[] words) {
+        byte[] bytes = texts.packed.bytes;
+        for (int i = 0; i < count; i++) {
+            int start = texts.start(rows[from + i]);
+            int length = texts.length(rows[from + i]);
+            boolean isShort = (start | length) >= 0 && length < KEY_BYTES && start <= bytes.length - KEY_BYTES;
+            words[2 * i] = isShort ? ByteScan.word(bytes, start) & MASKS[2 * length] : 0;
+            words[2 * i + 1] = isShort
+                    ? (ByteScan.word(bytes, start + Long.BYTES) & MASKS[2 * length + 1])
+                            | (long) length << (Long.SIZE - Byte.SIZE)
+                    : Long.MIN_VALUE; // which no entry has
+            ids[i] = hash(words[2 * i], words[2 * i + 1]) & (slots.length - 1);
+        }
+        for (int i = 0; i < count; i++) {
+            ids[i] = slots[ids[i]] - 1;
+        }
+        for (int i = 0; i < count; i++) {
+            int key = 2 * Math.max(0, ids[i]);
+            long difference = (keys[key] ^ words[2 * i]) | (keys[key + 1] ^ words[2 * i + 1]);
+            ids[i] |= (int) ((difference | -difference) >> (Long.SIZE - 1));
         }
     }
 
