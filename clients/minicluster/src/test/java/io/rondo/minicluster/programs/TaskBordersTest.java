@@ -157,10 +157,15 @@ class TaskBordersTest {
         return Map.of("rondo.slots", Integer.toString(slots), "rondo.worker-memory", "8g");
     }
 
+    /** Splits shrink to 16 MiB or a little more. */
     private void assertFitted(Function<Dataset<Long, String>, Dataset<?, ?>> steps) {
+        assertFitted(8, steps);
+    }
+
+    private void assertFitted(int tasks, Function<Dataset<Long, String>, Dataset<?, ?>> steps) {
         Planned planned = plan(150, slots(32), steps);
         assertEquals(List.of(), planned.state());
-        assertEquals(8, planned.tasks().get(0));
+        assertEquals(tasks, planned.tasks().get(0));
     }
 
     private void assertFixed(String reason, Function<Dataset<Long, String>, Dataset<?, ?>> steps) {
@@ -174,10 +179,13 @@ class TaskBordersTest {
 
     @Test
     void statelessCodeNeedsNoDeclaration() {
-        assertFitted(lines -> lines.map(Words.class).reduce(Sum.class));
+        assertFitted(32, lines -> lines.map(Words.class).reduce(Sum.class));
         assertFitted(lines -> lines.map(new Words(), String.class, Long.class));
-        assertFitted(lines ->
-                lines.filter(line -> !line.isEmpty()).groupBy(String::length).count());
+        assertFitted(
+                32,
+                lines -> lines.filter(line -> !line.isEmpty())
+                        .groupBy(String::length)
+                        .count());
     }
 
     @Test
@@ -333,7 +341,7 @@ class TaskBordersTest {
     void aReducerWithStateIsNotMultipliedToFitMemory() {
         Map<String, String> small = Map.of("rondo.slots", "2", "rondo.worker-memory", "32m");
         assertEquals(
-                List.of(1, 2),
+                List.of(2, 2),
                 plan(30, small, lines -> lines.map(Words.class).reduce(Sum.class))
                         .tasks());
         Planned withState = plan(30, small, lines -> lines.map(Words.class).reduce(WithCleanup.class));

@@ -126,7 +126,9 @@ final class FoldSender implements BatchOperator {
                     new FoldTable.Input(column, FoldLoop.SAME, part.start(), suits ? inPlace : null),
                     batch -> argument.results(batch, host.cursor()));
         } else if (inPlace == null
+                || inPlace.type() == String.class
                 || (inPlace.type() == Double.class && part.state().type() == Object.class)) {
+            // A batch of computed texts could be of any size.
             // A state that keeps its doubles sends the bits of a NaN as they came, and a setter would change them.
             return new Feed(
                     new FoldTable.Input(argument.shape(), part.of(), part.start(), null),

@@ -82,8 +82,7 @@ final class KeyGrid {
             cells = new int[1 << bits];
             return locate(batch, rows, count);
         }
-        Arrays.setAll(axes, i -> new Axis());
-        cells = new int[1];
+        clear();
         paused = PAUSE;
         return false;
     }
@@ -113,9 +112,10 @@ final class KeyGrid {
         }
     }
 
-    /** To be called when the table is cleared. */
+    /** Forgets all keys and gives up its memory. To be called when the table is cleared. */
     void clear() {
-        Arrays.fill(cells, 0);
+        Arrays.setAll(axes, i -> new Axis());
+        cells = new int[1];
     }
 
     /** The places of one component's values. Null has place 0. */
