@@ -43,7 +43,7 @@ final class WatchedEngine extends ForwardingEngine implements PlanningListener {
     /** The files and directories of each output, as the last job that wrote it has left them. */
     private final Map<String, Set<Storage.Entry>> written = new HashMap<>();
 
-    /** The outputs that {@code --overwrite} was given for: those of the first job. Null until that is defined. */
+    /** The outputs that {@code --overwrite} was given for: those of the first job, until they are written. Null before it. */
     private List<String> named;
 
     /** The outputs of the job that was planned last. */
@@ -119,7 +119,7 @@ final class WatchedEngine extends ForwardingEngine implements PlanningListener {
 
     @Override
     public SaveMode mode(String uri, SaveMode asked) {
-        if (asked == SaveMode.OVERWRITE && named.contains(uri)) {
+        if (asked == SaveMode.OVERWRITE && named.contains(uri) && !written.containsKey(uri)) {
             return asked;
         }
         Set<Storage.Entry> own = written.getOrDefault(uri, Set.of());
@@ -129,13 +129,13 @@ final class WatchedEngine extends ForwardingEngine implements PlanningListener {
             }
             Optional<String> foreign = find(uri, entry -> !own.contains(entry));
             if (foreign.isPresent()) {
-                throw refusal(
-                        "The output " + PositionDirectory.readable(uri)
-                                + (own.isEmpty()
-                                        ? " exists already, and this watch has not written it."
-                                        : " has changed since this watch wrote it: see "
-                                                + PositionDirectory.readable(foreign.get()) + ".")
-                                + " Nothing in it was touched. Choose another, remove it, or start the watch anew with --overwrite.");
+                throw refusal("The output " + PositionDirectory.readable(uri)
+                        + (own.isEmpty()
+                                ? " exists already, and this watch has not written it. Nothing in it was touched."
+                                        + " Choose another output. If it is an earlier job's result that may go, start the watch anew with --overwrite."
+                                : " has changed since this watch wrote it: see "
+                                        + PositionDirectory.readable(foreign.get())
+                                        + ". Nothing in it was touched. Move that file elsewhere, and save again."));
             }
             return SaveMode.OVERWRITE;
         } catch (IOException e) {

@@ -145,7 +145,7 @@ class WatchTest extends DailyRuns {
 
     @Test
     @Tag("full")
-    void overwriteCoversOnlyTheOutputsOfTheFirstJob() throws Exception {
+    void overwriteCoversOnlyWhatTheFirstJobFinds() throws Exception {
         put("out/part-r-00000", "old\n");
         put("other/kept", "mine\n");
         put("Job.java", job("line", OUT));
@@ -156,6 +156,13 @@ class WatchTest extends DailyRuns {
         assertEquals(List.of("a"), rows("out"));
         assertSays("has not written it", save(job("line", "Text.table(\"other\")")));
         assertEquals(List.of("mine"), rows("other"));
+
+        Path notes = put("out/notes", "mine\n");
+        assertSays("Move that file elsewhere", save(job("line + 1", OUT)));
+        assertEquals(List.of("a", "mine"), rows("out"));
+        Files.delete(notes);
+        save(job("line + 2", OUT));
+        assertEquals(List.of("a2"), rows("out"));
     }
 
     @Test
