@@ -2,6 +2,7 @@ package io.rondo.engine.data.bytecode;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Method;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -23,6 +24,7 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.LineNumberNode;
@@ -60,6 +62,15 @@ public final class ClassFile {
     /** Empty for classes of the JDK, for those that others make at run time, and if the file is unreadable or may have changed. */
     public static Optional<ClassFile> of(Class<?> type) {
         return FILES.get(type);
+    }
+
+    /** As {@link #method}. Empty if the class itself does not declare the method, or has no file. */
+    public static Optional<MethodNode> methodOf(Class<?> type, String name, String descriptor) {
+        return of(type).map(file -> file.method(name, descriptor));
+    }
+
+    static Optional<MethodNode> methodOf(Method method) {
+        return methodOf(method.getDeclaringClass(), method.getName(), Type.getMethodDescriptor(method));
     }
 
     /** For bytes from elsewhere. Throws {@link IllegalArgumentException} if their version is too new. */

@@ -1,5 +1,7 @@
 package io.rondo.engine.data.bytecode;
 
+import static io.rondo.engine.data.bytecode.RecordMethods.accesses;
+
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -179,13 +181,8 @@ public final class FieldCode {
                 && call.desc.equals("()V");
     }
 
-    private static boolean accesses(AbstractInsnNode instruction, int opcode, String field) {
-        return instruction.getOpcode() == opcode && ((FieldInsnNode) instruction).name.equals(field);
-    }
-
     private static AbstractInsnNode[] code(Class<?> type, String name, String descriptor) {
-        return ClassFile.of(type)
-                .map(file -> file.method(name, descriptor))
+        return ClassFile.methodOf(type, name, descriptor)
                 .map(method -> method.instructions.toArray())
                 .orElse(new AbstractInsnNode[0]);
     }

@@ -70,10 +70,7 @@ public record KotlinParameters(BitSet nonNull, BitSet optional, Constructor<?> w
     private static boolean returnsNoNull(Class<?> type, int component) {
         return Arrays.stream(type.getDeclaredMethods())
                 .filter(method -> method.getName().matches("component" + component + "([$-].*)?"))
-                .flatMap(method ->
-                        ClassFile.of(type)
-                                .map(file -> file.method(method.getName(), Type.getMethodDescriptor(method)))
-                                .stream())
+                .flatMap(method -> ClassFile.methodOf(method).stream())
                 .anyMatch(code -> saysNotNull(code.invisibleAnnotations));
     }
 
@@ -97,8 +94,7 @@ public record KotlinParameters(BitSet nonNull, BitSet optional, Constructor<?> w
     }
 
     private static MethodNode code(Constructor<?> constructor) {
-        return ClassFile.of(constructor.getDeclaringClass())
-                .map(file -> file.method("<init>", Type.getConstructorDescriptor(constructor)))
+        return ClassFile.methodOf(constructor.getDeclaringClass(), "<init>", Type.getConstructorDescriptor(constructor))
                 .orElse(null);
     }
 

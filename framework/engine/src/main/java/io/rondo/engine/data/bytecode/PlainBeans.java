@@ -1,5 +1,6 @@
 package io.rondo.engine.data.bytecode;
 
+import static io.rondo.engine.data.bytecode.RecordMethods.isOf;
 import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.ARETURN;
 import static org.objectweb.asm.Opcodes.DUP;
@@ -20,13 +21,14 @@ import java.lang.reflect.TypeVariable;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.VarInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Tells which beans are nothing but their properties: the constructor gives fields constants or empty collections, each
@@ -62,7 +64,8 @@ final class PlainBeans {
             if (!Arrays.stream(level.getDeclaredFields())
                             .filter(field -> !Modifier.isStatic(field.getModifiers()))
                             .allMatch(field -> names.add(field.getName()))
-                    || !Arrays.stream(code(level, "<init>", "()V")).allMatch(each -> onlyInitialises(each, level))) {
+                    || !Arrays.stream(code(ClassFile.methodOf(level, "<init>", "()V")))
+                            .allMatch(each -> onlyInitialises(each, level))) {
                 return false;
             }
         }
@@ -97,9 +100,9 @@ final class PlainBeans {
         if (property.reader() instanceof Field) {
             return true;
         }
-        AbstractInsnNode[] code = code((Method) property.reader());
+        AbstractInsnNode[] code = code(ClassFile.methodOf((Method) property.reader()));
         return code.length == 3
-                && loads(code[0], ALOAD, 0)
+                && isOf(code[0], ALOAD, 0)
                 && accesses(code[1], GETFIELD, property)
                 && code[2].getOpcode() == Type.getType(property.type()).getOpcode(IRETURN);
     }
@@ -109,33 +112,20 @@ final class PlainBeans {
         if (property.writer() instanceof Field) {
             return true;
         }
-        AbstractInsnNode[] code = code((Method) property.writer());
-        return (code.length == 4 || (code.length == 5 && loads(code[3], ALOAD, 0)))
-                && loads(code[0], ALOAD, 0)
-                && loads(code[1], Type.getType(property.type()).getOpcode(ILOAD), 1)
+        AbstractInsnNode[] code = code(ClassFile.methodOf((Method) property.writer()));
+        return (code.length == 4 || (code.length == 5 && isOf(code[3], ALOAD, 0)))
+                && isOf(code[0], ALOAD, 0)
+                && isOf(code[1], Type.getType(property.type()).getOpcode(ILOAD), 1)
                 && accesses(code[2], PUTFIELD, property)
                 && code[code.length - 1].getOpcode() == (code.length == 4 ? RETURN : ARETURN);
     }
 
-    private static boolean loads(AbstractInsnNode instruction, int opcode, int local) {
-        return instruction.getOpcode() == opcode && ((VarInsnNode) instruction).var == local;
-    }
-
     private static boolean accesses(AbstractInsnNode instruction, int opcode, Component property) {
-        return instruction.getOpcode() == opcode
-                && ((FieldInsnNode) instruction).name.equals(property.name())
+        return RecordMethods.accesses(instruction, opcode, property.name())
                 && ((FieldInsnNode) instruction).desc.equals(Type.getDescriptor(property.type()));
     }
 
-    private static AbstractInsnNode[] code(Method method) {
-        return code(method.getDeclaringClass(), method.getName(), Type.getMethodDescriptor(method));
-    }
-
-    private static AbstractInsnNode[] code(Class<?> owner, String name, String descriptor) {
-        return ClassFile.of(owner)
-                .map(file -> file.method(name, descriptor))
-                .orElseThrow()
-                .instructions
-                .toArray();
+    private static AbstractInsnNode[] code(Optional<MethodNode> method) {
+        return method.orElseThrow().instructions.toArray();
     }
 }

@@ -1,5 +1,6 @@
 package io.rondo.engine.data.bytecode;
 
+import static io.rondo.engine.data.bytecode.RecordMethods.accesses;
 import static io.rondo.engine.data.bytecode.RecordMethods.isOf;
 
 import java.lang.reflect.RecordComponent;
@@ -10,7 +11,6 @@ import java.util.Optional;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -86,7 +86,7 @@ public final class PlainRecords {
         AbstractInsnNode[] code = accessor.instructions.toArray();
         return code.length == 3
                 && isOf(code[0], Opcodes.ALOAD, 0)
-                && accesses(code[1], Opcodes.GETFIELD, component)
+                && accesses(code[1], Opcodes.GETFIELD, component.getName())
                 && code[2].getOpcode() == Type.getType(component.getType()).getOpcode(Opcodes.IRETURN);
     }
 
@@ -102,12 +102,8 @@ public final class PlainRecords {
         for (int i = 0, at = 2, local = 1; plain && i < components.length; local += types[i++].getSize(), at += 3) {
             plain = isOf(code[at], Opcodes.ALOAD, 0)
                     && isOf(code[at + 1], types[i].getOpcode(Opcodes.ILOAD), local)
-                    && accesses(code[at + 2], Opcodes.PUTFIELD, components[i]);
+                    && accesses(code[at + 2], Opcodes.PUTFIELD, components[i].getName());
         }
         return plain;
-    }
-
-    private static boolean accesses(AbstractInsnNode instruction, int opcode, RecordComponent component) {
-        return instruction.getOpcode() == opcode && ((FieldInsnNode) instruction).name.equals(component.getName());
     }
 }

@@ -66,7 +66,7 @@ public final class RecordCode {
         code.visitMethodInsn(INVOKESPECIAL, parent, "<init>", "()V", false);
         end(RETURN);
         writeWrite();
-        writeRead();
+        writeRead(RecordMethods.canonicalDescriptor(record));
     }
 
     /** Empty if the record is not plain, or is closed to the engine. */
@@ -114,15 +114,13 @@ public final class RecordCode {
         end(RETURN);
     }
 
-    private void writeRead() {
+    private void writeRead(String constructor) {
         code = type.visitMethod(ACC_PROTECTED, "read", READ, null, null);
         code.visitTypeInsn(NEW, owner);
         code.visitInsn(DUP);
-        StringBuilder constructor = new StringBuilder("(");
         for (int i = 0; i < components.length; i++) {
             Class<?> declared = components[i].getType();
             String descriptor = Type.getDescriptor(declared);
-            constructor.append(descriptor);
             if (isDirect(i)) {
                 code.visitVarInsn(ALOAD, 1);
                 code.visitMethodInsn(INVOKESTATIC, parent, READERS.get(declared), "(" + IN + ")" + descriptor, false);
@@ -136,7 +134,7 @@ public final class RecordCode {
                 code.visitMethodInsn(INVOKEVIRTUAL, boxOf(declared), declared + "Value", "()" + descriptor, false);
             }
         }
-        code.visitMethodInsn(INVOKESPECIAL, owner, "<init>", constructor + ")V", false);
+        code.visitMethodInsn(INVOKESPECIAL, owner, "<init>", constructor, false);
         end(ARETURN);
     }
 

@@ -22,20 +22,28 @@ public final class RecordMethods {
 
     /** Whether the bytecode shows an {@code equals} that Java's compiler has not made. False if it cannot be read. */
     public static boolean hasWrittenEquals(Class<?> record) {
-        return method(record, "equals", "(Ljava/lang/Object;)Z")
+        return ClassFile.methodOf(record, "equals", "(Ljava/lang/Object;)Z")
                 .filter(equals -> Arrays.stream(equals.instructions.toArray())
                         .noneMatch(instruction -> instruction instanceof InvokeDynamicInsnNode call
                                 && call.bsm.getOwner().equals(GENERATOR)))
                 .isPresent();
     }
 
+    /** That of the canonical constructor. */
+    public static String canonicalDescriptor(Class<?> record) {
+        StringBuilder descriptor = new StringBuilder("(");
+        for (RecordComponent component : record.getRecordComponents()) {
+            descriptor.append(Type.getDescriptor(component.getType()));
+        }
+        return descriptor.append(")V").toString();
+    }
+
     /** The components whose fields are certain to hold the very arguments of the canonical constructor. */
     public static BitSet storedAsGiven(Class<?> record) {
         RecordComponent[] components = record.getRecordComponents();
-        Type[] types = Arrays.stream(components)
-                .map(component -> Type.getType(component.getType()))
-                .toArray(Type[]::new);
-        Optional<MethodNode> constructor = method(record, "<init>", Type.getMethodDescriptor(Type.VOID_TYPE, types));
+        String descriptor = canonicalDescriptor(record);
+        Type[] types = Type.getArgumentTypes(descriptor);
+        Optional<MethodNode> constructor = ClassFile.methodOf(record, "<init>", descriptor);
         BitSet stored = new BitSet();
         for (int i = 0, local = 1; constructor.isPresent() && i < types.length; local += types[i++].getSize()) {
             stored.set(i, storesAsGiven(constructor.get(), components[i].getName(), types[i], local));
@@ -49,8 +57,7 @@ public final class RecordMethods {
             boolean assigns = isOf(instruction, type.getOpcode(Opcodes.ISTORE), local)
                     || (instruction instanceof IincInsnNode increment && increment.var == local);
             // Where two branches meet, a label precedes the instruction.
-            boolean storesOther = instruction.getOpcode() == Opcodes.PUTFIELD
-                    && ((FieldInsnNode) instruction).name.equals(field)
+            boolean storesOther = accesses(instruction, Opcodes.PUTFIELD, field)
                     && !isOf(instruction.getPrevious(), type.getOpcode(Opcodes.ILOAD), local);
             if (assigns || storesOther) {
                 return false;
@@ -63,7 +70,7 @@ public final class RecordMethods {
         return instruction.getOpcode() == opcode && ((VarInsnNode) instruction).var == local;
     }
 
-    private static Optional<MethodNode> method(Class<?> type, String name, String descriptor) {
-        return ClassFile.of(type).map(file -> file.method(name, descriptor));
+    static boolean accesses(AbstractInsnNode instruction, int opcode, String field) {
+        return instruction.getOpcode() == opcode && ((FieldInsnNode) instruction).name.equals(field);
     }
 }

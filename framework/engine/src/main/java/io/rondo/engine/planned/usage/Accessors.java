@@ -55,8 +55,7 @@ public final class Accessors {
     private static MethodNode bodyOf(SerializedLambda lambda, Object function) {
         try {
             Class<?> owner = Members.load(function.getClass(), lambda.getImplClass());
-            return ClassFile.of(owner)
-                    .map(file -> file.method(lambda.getImplMethodName(), lambda.getImplMethodSignature()))
+            return ClassFile.methodOf(owner, lambda.getImplMethodName(), lambda.getImplMethodSignature())
                     .orElse(null);
         } catch (RuntimeException | LinkageError unreadable) {
             return null;

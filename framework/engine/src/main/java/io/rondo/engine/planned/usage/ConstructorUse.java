@@ -1,6 +1,7 @@
 package io.rondo.engine.planned.usage;
 
 import io.rondo.engine.data.bytecode.PlainRecords;
+import io.rondo.engine.data.bytecode.RecordMethods;
 import io.rondo.engine.planned.usage.code.CallGraph;
 import io.rondo.engine.planned.usage.code.UnknownCode;
 import io.rondo.engine.planned.usage.code.ValueUses;
@@ -45,16 +46,11 @@ public final class ConstructorUse {
 
     /** A call of a record's canonical constructor. */
     static MethodInsnNode callOf(Class<?> record) {
-        RecordComponent[] components = record.getRecordComponents();
-        Type[] types = new Type[components.length];
-        for (int i = 0; i < types.length; i++) {
-            types[i] = Type.getType(components[i].getType());
-        }
         return new MethodInsnNode(
                 Opcodes.INVOKESPECIAL,
                 Type.getInternalName(record),
                 "<init>",
-                Type.getMethodDescriptor(Type.VOID_TYPE, types));
+                RecordMethods.canonicalDescriptor(record));
     }
 
     private static BitSet find(Class<?> record) {
