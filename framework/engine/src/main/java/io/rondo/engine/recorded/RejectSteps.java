@@ -108,7 +108,7 @@ final class RejectSteps {
      */
     private Optional<TappedInput> straightFrom(Step step) {
         Step first = step;
-        while (first.action() instanceof Action.Each each && each.form() instanceof Form.Filter) {
+        while (first.form() instanceof Form.Filter) {
             first = plan.step(first.inputs().get(0));
         }
         if (!(first.action() instanceof Action.Read)) {

@@ -68,7 +68,7 @@ public final class ShowSteps {
     }
 
     static boolean prints(Step step) {
-        return step.action() instanceof Action.Each each && each.form() instanceof Form.Print;
+        return step.form() instanceof Form.Print;
     }
 
     private static final class Sending implements Mapper<Object, Object, Object, Object> {

@@ -153,7 +153,8 @@ final class LentCalls {
                 .get(context.node().step())
                 .form()
                 .ofEachRecord()
-                .orElseThrow();
+                .orElseThrow()
+                .function();
     }
 
     /** Carries the function's failure, and the place of its row among the shared ones. */

@@ -111,9 +111,7 @@ record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
         return step.action() instanceof Action.Gather sort
                 && sort.format().totalOrder()
                 && plan.leadingTo(step.id()).stream()
-                        .anyMatch(id -> id != step.id()
-                                && plan.steps().get(id).action() instanceof Action.Gather earlier
-                                && earlier.format().fold().isPresent());
+                        .anyMatch(id -> id != step.id() && plan.steps().get(id).folds());
     }
 
     /** A multiple of the slots, so that all are busy to the end. */

@@ -85,8 +85,7 @@ final class IncrementalInputs {
             }
             return List.of(step.inputs().get(0));
         }
-        boolean aside = step.action() instanceof Action.Each each
-                && (each.form() instanceof Form.Rejects || each.form() instanceof Form.OtherSide);
+        boolean aside = step.form() instanceof Form.Rejects || step.form() instanceof Form.OtherSide;
         return aside ? List.of() : step.inputs();
     }
 }

@@ -130,10 +130,9 @@ final class LostOrders {
     private static boolean seesOrder(Step step) {
         return step.action() instanceof Action.Write
                 || step.verb().equals("rowNumber")
-                || (step.action() instanceof Action.Each each
-                        && (each.code() == Action.Code.USER
-                                || each.form() instanceof Form.Pipe
-                                || each.form() instanceof Form.Print));
+                || step.isUsersMapper()
+                || step.form() instanceof Form.Pipe
+                || step.form() instanceof Form.Print;
     }
 
     private static boolean groups(Step step) {

@@ -107,7 +107,7 @@ final class Pipelines {
         }
         return step.form()
                 .ofEachRecord()
-                .filter(function -> KnownClasses.isOfUser(function.getClass()))
+                .filter(reader -> KnownClasses.isOfUser(reader.function().getClass()))
                 .isPresent();
     }
 
@@ -233,8 +233,7 @@ final class Pipelines {
         }
         boolean folds = next != null
                 && next.operator() == OperatorKind.TO_COLUMNS
-                && graph.step(next).action() instanceof Action.Gather gather
-                && gather.format().fold().isPresent();
+                && graph.step(next).folds();
         return folds && isPlain(types) ? Pipeline.Results.COPIED : Pipeline.Results.SNAPSHOTS;
     }
 

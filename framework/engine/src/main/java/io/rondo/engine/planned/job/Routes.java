@@ -57,12 +57,11 @@ final class Routes {
             Origins origins = originsOf(step, byStep);
             byStep.add(origins);
             if (step.action() instanceof Action.Write write) {
-                if (plan.outputs()
-                        .get(write.output())
-                        .files()
+                OutputPlan<?, ?> output = plan.outputs().get(write.output());
+                if (output.files()
                         .filter(files -> files.format() instanceof RejectLines)
                         .isEmpty()) {
-                    ends.add(new End(Optional.of(plan.outputs().get(write.output())), origins));
+                    ends.add(new End(Optional.of(output), origins));
                 }
             } else if (step.action().isEnd()) {
                 ends.add(new End(Optional.empty(), origins));
@@ -106,12 +105,8 @@ final class Routes {
         Form form = step.form();
         return step.action().isEnd()
                 || step.action() instanceof Action.Union
-                || form instanceof Form.MapValue
+                || form.ofEachRecord().isPresent()
                 || form instanceof Form.MapConcurrently
-                || form instanceof Form.MapWithKey
-                || form instanceof Form.FlatMap
-                || form instanceof Form.Filter
-                || form instanceof Form.KeyBy
                 || (step.action() instanceof Action.Each each
                         && each.code() == Action.Code.KEEPS_KEYS
                         && (each.mapper().get() instanceof RejectingMapper

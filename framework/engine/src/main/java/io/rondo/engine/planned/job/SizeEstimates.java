@@ -148,8 +148,7 @@ public final class SizeEstimates {
         } else if (step.action() instanceof Action.Join join && join.type() == JoinType.INNER) {
             Estimate second = inputs.get(1);
             return new Estimate(first.bytes * second.share + second.bytes * first.share, first.share * second.share);
-        } else if (step.action() instanceof Action.Gather gather
-                && gather.format().fold().isPresent()) {
+        } else if (step.folds()) {
             return new Estimate(first.bytes * LEFT_BY_FOLD, first.share);
         }
         Estimate all = new Estimate(inputs.stream().mapToDouble(Estimate::bytes).sum(), first.share);

@@ -91,8 +91,7 @@ public final class Layouts {
         } else if (freshBeans.isEmpty()) {
             return false;
         }
-        Form form = step.form();
-        return (form instanceof Form.Filter || form instanceof Form.KeyBy || step.action() instanceof Action.Union)
+        return (step.form().keepsValues() || step.action() instanceof Action.Union)
                 && IntStream.range(0, step.inputs().size())
                         .allMatch(input -> takesFreshBeans(step, input)
                                 && plan.input(step, input).types().valueClass()
@@ -108,8 +107,7 @@ public final class Layouts {
     }
 
     private static boolean runsUsersCode(Step step) {
-        return step.action() instanceof Action.Each each
-                && (each.code() == Action.Code.USER || each.form() instanceof Form.Pipe);
+        return step.isUsersMapper() || step.form() instanceof Form.Pipe;
     }
 
     /** The steps from which records get to one that passes the test, with no shuffle between them. */
@@ -224,7 +222,7 @@ public final class Layouts {
                 || takesRowsInTurn(step)
                 || gather.format().fold().isPresent()
                 || (gather.format().callsFunctions() && !step.lookups().isEmpty())
-                || (passesOn(gather) && after(endOfSort(step)).isEmpty())) {
+                || (gather.passesOn() && after(endOfSort(step)).isEmpty())) {
             return Optional.empty();
         }
         Step start = startOfSort(step);
@@ -262,11 +260,6 @@ public final class Layouts {
                 && step.form() instanceof Form.Windows windows
                 && windows.hasOtherFunctions()
                 && !windows.looksAhead();
-    }
-
-    /** Whether a shuffle leaves the records that it takes. */
-    static boolean passesOn(Action.Gather gather) {
-        return !gather.reduces() || gather.form() instanceof Form.InOrder;
     }
 
     /** Whether the operators of a shuffle in columns do this step's work too. */

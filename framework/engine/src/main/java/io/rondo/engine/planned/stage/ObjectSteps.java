@@ -131,9 +131,7 @@ public final class ObjectSteps {
         for (int id :
                 sameTask(last, step -> found.containsKey(step.id())).stream().toArray()) {
             Step step = plan.steps().get(id);
-            if (id == last.id()
-                    || mayCount(step)
-                    || (step.action() instanceof Action.Each each && each.code() == Action.Code.USER)) {
+            if (id == last.id() || mayCount(step) || step.isUsersMapper()) {
                 intoOneTask(step, cause);
             }
         }

@@ -178,7 +178,7 @@ final class OperatorChoice {
         } else if (shuffle.isAsofInColumns(plan)) {
             NodeDraft join = wiring.add(node, OperatorKind.ASOF_JOIN).leaving(after(step));
             receiveSorted(node, shuffle, wiring.leavesColumns(node, join.because(reasons.ofLoop(step))));
-        } else if (shuffle.columns().isPresent() && Layouts.passesOn((Action.Gather) step.action())) {
+        } else if (shuffle.columns().isPresent() && ((Action.Gather) step.action()).passesOn()) {
             NodeDraft restore = wiring.add(node, OperatorKind.RESTORE_COLUMNS).leaving(after(layouts.endOfSort(step)));
             receiveSorted(node, shuffle, wiring.leavesColumns(node, restore));
         } else if (receive.reduces()) {

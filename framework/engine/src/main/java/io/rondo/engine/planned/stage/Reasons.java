@@ -49,9 +49,7 @@ record Reasons(JobPlan plan, List<ObjectStep> objectSteps, Layouts layouts) {
     }
 
     private static boolean runsNoUsersCode(Step step) {
-        return step.action() instanceof Action.Each each
-                && step.functions().isEmpty()
-                && each.code() != Action.Code.USER;
+        return step.action() instanceof Action.Each && step.functions().isEmpty() && !step.isUsersMapper();
     }
 
     private static String sorted(boolean onlyForItsOrder) {
@@ -102,7 +100,7 @@ record Reasons(JobPlan plan, List<ObjectStep> objectSteps, Layouts layouts) {
     private String withoutLoop(Step step, OperatorKind operator) {
         if (OperatorChoice.loop(step).isPresent() && layouts.fitsLoop(step)) {
             return "its values are no records";
-        } else if (step.action() instanceof Action.Each each && each.code() == Action.Code.USER) {
+        } else if (step.isUsersMapper()) {
             return "a Mapper takes one at a time";
         } else if (step.action() instanceof Action.Gather
                 || Layouts.isEnd(step)

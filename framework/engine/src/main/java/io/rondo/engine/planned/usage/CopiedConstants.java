@@ -3,7 +3,6 @@ package io.rondo.engine.planned.usage;
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.codec.DataType;
-import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.Step;
@@ -30,8 +29,7 @@ public final class CopiedConstants {
         for (int id : plan.needed().stream().toArray()) {
             Step step = plan.steps().get(id);
             Map<Constant, Boolean> copied = new HashMap<>();
-            boolean moves = step.action().movesRecords()
-                    || (step.action() instanceof Action.Each own && own.form() instanceof Form.Numbering);
+            boolean moves = step.action().movesRecords() || step.form() instanceof Form.Numbering;
             for (int input : step.inputs()) {
                 leaving.get(input)
                         .forEach((constant, isCopy) -> copied.merge(constant, isCopy || moves, Boolean::logicalOr));
@@ -42,8 +40,7 @@ public final class CopiedConstants {
                 }
             }
             effects.of(step).constantsPassed().forEach(constant -> copied.putIfAbsent(constant, false));
-            if (step.action() instanceof Action.Each each
-                    && (each.form() instanceof Form.Filter || each.form() instanceof Form.Start)) {
+            if (step.form() instanceof Form.Filter || step.form() instanceof Form.Start) {
                 // A filter or an aggregate that looks for a constant does so to leave it out.
                 copied.keySet().removeAll(effects.of(step).constantsCompared());
             }
@@ -74,9 +71,7 @@ public final class CopiedConstants {
         String message = step.shown() + " compares a " + constant.type().getName() + " with " + constant.name()
                 + " by == or !=, after a shuffle or join that has made copies of the records. " + remedy
                 + ", or compare before that step.";
-        if (constant.type().isRecord()
-                && !(step.action() instanceof Action.Gather gather
-                        && gather.format().fold().isPresent())) {
+        if (constant.type().isRecord() && !step.folds()) {
             throw new IllegalPlan(message);
         }
         Warnings.give(message);

@@ -48,18 +48,12 @@ record HeldComponents(JobPlan plan, Subject subject) {
         BitSet needed = new BitSet();
         if (step.action() instanceof Action.Join join && join.type() != JoinType.COGROUP) {
             return readBy(join.result(), join.exchanged() ? 1 - input : input);
-        } else if (form instanceof Form.MapValue map) {
-            return readBy(map.function(), 0);
-        } else if (form instanceof Form.MapWithKey map) {
-            return readBy(map.function(), 1);
-        } else if (form instanceof Form.FlatMap map) {
-            return readBy(map.function(), 0);
-        } else if (form instanceof Form.Filter filter) {
-            needed.or(readBy(filter.test(), 0));
-            needed.or(after(step));
-        } else if (form instanceof Form.KeyBy keyBy) {
-            needed.or(readBy(keyBy.function(), 0));
-            needed.or(after(step));
+        } else if (form.ofEachRecord().isPresent()) {
+            Form.Reader each = form.ofEachRecord().get();
+            needed.or(readBy(each.function(), each.parameter()));
+            if (form.keepsValues()) {
+                needed.or(after(step));
+            }
         } else if (form instanceof Form.Start start
                 && start.aggregation().readers().isPresent()) {
             start.aggregation().readers().get().forEach(reader -> needed.or(readBy(reader, 0)));

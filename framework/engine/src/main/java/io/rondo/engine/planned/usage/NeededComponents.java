@@ -108,14 +108,9 @@ public final class NeededComponents {
                     && onlyReads(join.result(), join.exchanged() ? 1 - input : input, type);
         }
         Form form = step.form();
-        if (form instanceof Form.MapValue map) {
-            return onlyReads(map.function(), 0, type);
-        } else if (form instanceof Form.MapWithKey map) {
-            return onlyReads(map.function(), 1, type);
-        } else if (form instanceof Form.Filter filter) {
-            return onlyReads(filter.test(), 0, type);
-        } else if (form instanceof Form.KeyBy keyBy) {
-            return onlyReads(keyBy.function(), 0, type);
+        Form.Reader each = form.ofEachRecord().orElse(null);
+        if (each != null && !(form instanceof Form.FlatMap)) {
+            return onlyReads(each.function(), each.parameter(), type);
         } else if (form instanceof Form.Start start) {
             return start.aggregation()
                     .readers()
@@ -144,8 +139,7 @@ public final class NeededComponents {
                 boolean handsOn = isWithinSort(step)
                         || step.form() instanceof Form.Unpair
                         || step.action() instanceof Action.Union
-                        || (step.action() instanceof Action.Each each
-                                && (each.form() instanceof Form.Filter || each.form() instanceof Form.KeyBy));
+                        || step.form().keepsValues();
                 return handsOn && after[step.id()].equals(all) ? takerOfAll(step) : Optional.of(step);
             }
         }
@@ -182,22 +176,19 @@ public final class NeededComponents {
         } else if (gather.form() instanceof Form.ReadsGroups groups) {
             return readByAll(groups.readers(), type);
         }
-        return !gather.reduces() || gather.form() instanceof Form.InOrder ? passedOn(step, type) : all(type);
+        return gather.passesOn() ? passedOn(step, type) : all(type);
     }
 
     private BitSet ofEach(int step, Form form, Class<?> type) {
-        if (form instanceof Form.MapValue map) {
-            return mapped(step, map.function(), 0, type);
+        Form.Reader each = form.ofEachRecord().orElse(null);
+        if (form.keepsValues()) {
+            return or(readBy(each.function(), 0, type), passedOn(step, type));
+        } else if (form instanceof Form.FlatMap) {
+            return readBy(each.function(), 0, type);
+        } else if (each != null) {
+            return mapped(step, each.function(), each.parameter(), type);
         } else if (form instanceof Form.MapConcurrently map) {
             return mapped(step, map.function(), 0, type);
-        } else if (form instanceof Form.MapWithKey map) {
-            return mapped(step, map.function(), 1, type);
-        } else if (form instanceof Form.FlatMap map) {
-            return readBy(map.function(), 0, type);
-        } else if (form instanceof Form.Filter filter) {
-            return or(readBy(filter.test(), 0, type), passedOn(step, type));
-        } else if (form instanceof Form.KeyBy keyBy) {
-            return or(readBy(keyBy.function(), 0, type), passedOn(step, type));
         } else if (form instanceof Form.SortKey sort) {
             return or(readByAll(sort.readers(), type), passedOn(step, type));
         } else if (form instanceof Form.Unpair) {
@@ -206,11 +197,7 @@ public final class NeededComponents {
             return new BitSet();
         } else if (form instanceof Form.Start start
                 && start.aggregation().readers().isPresent()) {
-            BitSet read = new BitSet();
-            for (Object reader : start.aggregation().readers().get()) {
-                read.or(readBy(reader, 0, type));
-            }
-            return read;
+            return readByAll(Form.readersOf(start.aggregation().readers().get()), type);
         } else if (form instanceof Form.Opaque opaque && opaque.mapperClass().isPresent()) {
             return readBy(opaque.mapperClass().get(), 1, type);
         }

@@ -47,9 +47,7 @@ public final class PlanEffects {
             return step.types().valueClass() != type
                     || !plan.inputs().get(read.input()).makesFreshRows();
         }
-        Form form = step.form();
-        return !step.functions().isEmpty()
-                && !(form instanceof Form.Filter || form instanceof Form.KeyBy || form instanceof Form.Check);
+        return !step.functions().isEmpty() && !(step.form().keepsValues() || step.form() instanceof Form.Check);
     }
 
     /** The effects of what the step's functions call themselves. */

@@ -72,6 +72,11 @@ public sealed interface Action {
         public boolean reduces() {
             return reducer.isPresent() || form instanceof Form.Windows;
         }
+
+        /** Whether it leaves the records that it takes. */
+        public boolean passesOn() {
+            return !reduces() || form instanceof Form.InOrder;
+        }
     }
 
     /**

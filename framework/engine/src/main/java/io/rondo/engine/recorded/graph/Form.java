@@ -21,17 +21,22 @@ public sealed interface Form {
     Form OPAQUE = new Opaque(Optional.empty());
 
     /** The function of a step that calls it once for each record, and does nothing else. */
-    default Optional<Object> ofEachRecord() {
+    default Optional<Reader> ofEachRecord() {
         if (this instanceof MapValue map) {
-            return Optional.of(map.function());
+            return Optional.of(new Reader(map.function(), 0));
         } else if (this instanceof MapWithKey map) {
-            return Optional.of(map.function());
+            return Optional.of(new Reader(map.function(), 1));
         } else if (this instanceof FlatMap map) {
-            return Optional.of(map.function());
+            return Optional.of(new Reader(map.function(), 0));
         } else if (this instanceof KeyBy keyBy) {
-            return Optional.of(keyBy.function());
+            return Optional.of(new Reader(keyBy.function(), 0));
         }
-        return this instanceof Filter filter ? Optional.of(filter.test()) : Optional.empty();
+        return this instanceof Filter filter ? Optional.of(new Reader(filter.test(), 0)) : Optional.empty();
+    }
+
+    /** Whether such a step passes on the very values that it takes. */
+    default boolean keepsValues() {
+        return this instanceof Filter || this instanceof KeyBy;
     }
 
     /**

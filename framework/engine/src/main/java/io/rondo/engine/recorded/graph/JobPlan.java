@@ -107,8 +107,7 @@ public record JobPlan(
     /** Whether a step numbers the records of an input in their order. */
     public boolean numbers(int input) {
         for (Step step : steps) {
-            if (step.action() instanceof Action.Each each
-                    && each.form() instanceof Form.Numbering numbering
+            if (step.form() instanceof Form.Numbering numbering
                     && numbering.input().equals(OptionalInt.of(input))) {
                 return true;
             }

@@ -39,6 +39,16 @@ public record Step(
         return action instanceof Action.Each each ? each.form() : Form.OPAQUE;
     }
 
+    /** Whether it calls a {@code Mapper} that the user has written. */
+    public boolean isUsersMapper() {
+        return action instanceof Action.Each each && each.code() == Action.Code.USER;
+    }
+
+    /** Whether it is a shuffle with a fold. */
+    public boolean folds() {
+        return action instanceof Action.Gather gather && gather.format().fold().isPresent();
+    }
+
     /** Whether it runs code of the user that one task can call for all records in turn. */
     public boolean canBeSequential() {
         if (action instanceof Action.Gather gather) {
