@@ -52,14 +52,10 @@ record AsofSteps(String verb, boolean outer, Side left, Side right, Function2<Ob
         DataType keyType = left.records.keyType();
         DataType moment = new DataType(Moment.class, List.of(keyType, timeType()));
         Codec<Object> moments = Codecs.key(timeType()).ordered() ? Codecs.key(moment) : Codecs.sortKey(moment);
-        ShuffleFormat format = new ShuffleFormat(
-                Codecs.grouped(moments, List.of("key")),
-                Pair.codec(Codecs.value(left.records.valueType()), Codecs.value(right.records.valueType())),
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                0,
-                Optional.of(moments));
+        Codec<Object> keys = Codecs.grouped(moments, List.of("key"));
+        Codec<Object> values =
+                Pair.codec(Codecs.value(left.records.valueType()), Codecs.value(right.records.valueType()));
+        ShuffleFormat format = ShuffleFormat.hashed(keys, values, 0).receivedAs(moments);
         List<Integer> sides =
                 List.of(sent(left, true).step().id(), sent(right, false).step().id());
         PlanRecorder plan = left.records.plan();

@@ -151,6 +151,7 @@ record Grouping(
                         order == null || partitioner == null ? partitioner : GroupOrder.ofOwnKeys(partitioner)),
                 totalOrder,
                 reducers,
+                Optional.empty(),
                 Optional.empty());
     }
 

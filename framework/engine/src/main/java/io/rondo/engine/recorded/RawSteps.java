@@ -13,7 +13,6 @@ import io.rondo.engine.recorded.graph.Call;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.StepTypes;
 import java.util.List;
-import java.util.Optional;
 
 /** Steps for another framework's tasks, which encode, partition and group their records themselves. Only workers run them. */
 public final class RawSteps {
@@ -28,14 +27,8 @@ public final class RawSteps {
     @SuppressWarnings("unchecked") // the plan holds records as objects
     public static Dataset<Integer, RawPartition> shuffle(
             Dataset<RawKey, ByteView> records, RawKeys keys, int partitions) {
-        ShuffleFormat format = new ShuffleFormat(
-                (Codec<Object>) (Codec<?>) keys,
-                Codecs.key(DataType.of(ByteView.class)),
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                partitions,
-                Optional.empty());
+        ShuffleFormat format = ShuffleFormat.hashed(
+                (Codec<Object>) (Codec<?>) keys, Codecs.key(DataType.of(ByteView.class)), partitions);
         StepTypes types = StepTypes.of(DataType.of(Integer.class), DataType.of(RawPartition.class));
         return new RecordedDataset<>(((RecordedDataset<?, ?>) records).use().gather("shuffle", format, types));
     }

@@ -140,9 +140,7 @@ final class RecordedGroups<K, V> implements Grouped<K, V>, ShuffleGetters<K, V> 
 
     @Override
     public Dataset<K, V> sorted() {
-        boolean keyless = StepTypes.known(input.types().keys())
-                .filter(keys -> keys.type() == Void.class)
-                .isPresent();
+        boolean keyless = input.types().hasNoKeys();
         if (keyless || input.types().positions()) {
             throw new IllegalPlan("sorted sorts by key, and "
                     + (keyless ? "these records have none" : "these keys only say where each record stood in its input")

@@ -12,7 +12,6 @@ import io.rondo.engine.recorded.graph.Call;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.Step;
-import io.rondo.engine.recorded.graph.StepTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -50,10 +49,7 @@ public final class ShowSteps {
             throw new IllegalPlan("show(" + count + "): the count must be from 1 to " + WholeDatasetSteps.MAX_SELECTED
                     + ". For more records, write them to an output.");
         }
-        boolean keyless = flow.types().positions()
-                || StepTypes.known(flow.types().keys())
-                        .filter(keys -> keys.type() == Void.class)
-                        .isPresent();
+        boolean keyless = flow.types().positions() || flow.types().hasNoKeys();
         ShuffleFormat format = ShuffleFormat.inOrder(
                 Codecs.key(DataType.of(Integer.class)), Codecs.value(DataType.of(ShownRow.class)), 1);
         Action first = new Action.Each(() -> new Sending(!keyless), Code.CHANGES_KEYS, new Form.First(count));

@@ -28,17 +28,6 @@ public record ShuffleFormat(
         int partitions,
         Optional<Codec<Object>> receivedKeys,
         Optional<Supplier<ShuffleFormat>> copies) {
-    public ShuffleFormat(
-            Codec<Object> keys,
-            Codec<Object> values,
-            Optional<Combiner<Object>> fold,
-            Optional<Partitioner<Object>> partitioner,
-            boolean totalOrder,
-            int partitions,
-            Optional<Codec<Object>> receivedKeys) {
-        this(keys, values, fold, partitioner, totalOrder, partitions, receivedKeys, empty());
-    }
-
     /** The format that a supplier makes, which any thread may ask for another. */
     public static ShuffleFormat madeBy(Supplier<ShuffleFormat> maker) {
         ShuffleFormat first = maker.get();
@@ -60,25 +49,25 @@ public record ShuffleFormat(
 
     /** Partitioned by the hash of the keys, without a fold. */
     public static ShuffleFormat hashed(Codec<Object> keys, Codec<Object> values, int partitions) {
-        return new ShuffleFormat(keys, values, empty(), empty(), false, partitions, empty());
+        return new ShuffleFormat(keys, values, empty(), empty(), false, partitions, empty(), empty());
     }
 
     /** Partitioned by the hash of the keys, with a fold. */
     public static ShuffleFormat folded(
             Codec<Object> keys, Codec<Object> values, Combiner<Object> fold, int partitions) {
-        return new ShuffleFormat(keys, values, Optional.of(fold), empty(), false, partitions, empty());
+        return new ShuffleFormat(keys, values, Optional.of(fold), empty(), false, partitions, empty(), empty());
     }
 
     /** Partitioned by ranges of the keys. */
     public static ShuffleFormat inOrder(Codec<Object> keys, Codec<Object> values, int partitions) {
-        return new ShuffleFormat(keys, values, empty(), empty(), true, partitions, empty());
+        return new ShuffleFormat(keys, values, empty(), empty(), true, partitions, empty(), empty());
     }
 
     /** With keys that are numbers, of which each partition gets so many in turn. */
     public static ShuffleFormat numbered(Codec<Object> values, int each, int partitions) {
         Codec<Object> keys = Codecs.key(DataType.of(Integer.class));
         Partitioner<Object> inTurn = (number, all) -> (Integer) number / each;
-        return new ShuffleFormat(keys, values, empty(), Optional.of(inTurn), false, partitions, empty());
+        return new ShuffleFormat(keys, values, empty(), Optional.of(inTurn), false, partitions, empty(), empty());
     }
 
     /** Whether both put equal keys into the same partition and order, if they have equally many partitions. */

@@ -43,6 +43,11 @@ public record StepTypes(Supplier<DataType> keys, Supplier<DataType> values, bool
         }
     }
 
+    /** False too if the type of the keys is not known. */
+    public boolean hasNoKeys() {
+        return known(keys).filter(found -> found.type() == Void.class).isPresent();
+    }
+
     /** False only if keys and values are known to be immutable. */
     public boolean mayChange() {
         try {
