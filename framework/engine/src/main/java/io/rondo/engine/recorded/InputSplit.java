@@ -18,6 +18,11 @@ public record InputSplit(int input, List<FileSlice> slices, Optional<EncodedSpli
         this(input, slices, Optional.empty());
     }
 
+    /** Another range of a slice's file. */
+    public static FileSlice part(FileSlice of, long start, long length, Optional<String> compression) {
+        return new FileSlice(of.uri(), of.identity(), start, length, of.fileLength(), of.hosts(), compression);
+    }
+
     /** In bytes; a source estimates them. */
     public long length() {
         return ofSource.isPresent()

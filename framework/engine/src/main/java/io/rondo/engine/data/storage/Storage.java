@@ -21,6 +21,11 @@ public interface Storage {
         public Entry(String uri, boolean directory, long length, String identity) {
             this(uri, directory, length, identity, 0);
         }
+
+        /** All of a file, on no host in particular. */
+        public FileSlice whole(Optional<String> compression) {
+            return new FileSlice(uri, identity, 0, length, length, List.of(), compression);
+        }
     }
 
     Optional<Entry> stat(String uri) throws IOException;
@@ -63,8 +68,7 @@ public interface Storage {
     /** The first bytes of a file: as many as it has, up to the limit. */
     default byte[] readStart(Entry entry, int limit) throws IOException {
         byte[] bytes = new byte[(int) Math.min(limit, entry.length())];
-        try (InputFile file =
-                open(new FileSlice(entry.uri(), entry.identity(), 0, entry.length(), entry.length(), List.of()))) {
+        try (InputFile file = open(entry.whole(Optional.empty()))) {
             for (int at = 0; at < bytes.length; ) {
                 int read = file.read(at, bytes, at, bytes.length - at);
                 if (read < 0) {

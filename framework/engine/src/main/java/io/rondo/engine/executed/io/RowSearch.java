@@ -6,6 +6,7 @@ import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.RecordReader;
 import io.rondo.engine.data.batch.BatchReader;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.reject.RejectingFormat;
 import io.rondo.engine.recorded.reject.RejectingReader;
 import io.rondo.engine.recorded.reject.RowText;
@@ -93,14 +94,7 @@ public record RowSearch(InputFormat<?, ?> format, SplitReader.Opener files, Runn
         if (slice.start() == 0) {
             return 0;
         }
-        FileSlice before = new FileSlice(
-                slice.uri(),
-                slice.identity(),
-                0,
-                slice.start(),
-                slice.fileLength(),
-                slice.hosts(),
-                slice.compression());
+        FileSlice before = InputSplit.part(slice, 0, slice.start(), slice.compression());
         try (InputFile file = files.open(before);
                 RecordReader<?, ?> reader = open(file, before)) {
             if (reader instanceof RejectingReader rows && reader instanceof BatchReader batches) {

@@ -126,7 +126,7 @@ final class EarlierOutput {
                     + (own.isEmpty() ? "another format" : own + " files"));
         }
         if (format instanceof ColumnCheck columns) {
-            FileSlice whole = new FileSlice(file.uri(), file.identity(), 0, file.length(), file.length(), List.of());
+            FileSlice whole = file.whole(Optional.empty());
             try (InputFile content = storage.open(whole)) {
                 Optional<ColumnCheck.Difference> difference = columns.compareWith(content, whole);
                 if (difference.isPresent()) {

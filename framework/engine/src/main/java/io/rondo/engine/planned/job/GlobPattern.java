@@ -53,7 +53,7 @@ final class GlobPattern {
         List<String> open = new ArrayList<>(List.of(pattern));
         while (!open.isEmpty()) {
             String next = open.remove(open.size() - 1);
-            int brace = brace(next);
+            int brace = unescaped(next, '{', 0);
             if (brace < 0) {
                 done.add(next);
                 continue;
@@ -70,11 +70,12 @@ final class GlobPattern {
         return done;
     }
 
-    private static int brace(String pattern) {
-        for (int i = 0; i < pattern.length(); i++) {
+    /** The next position of a character without a backslash before it; -1 if there is none. */
+    private static int unescaped(String pattern, char wanted, int from) {
+        for (int i = from; i < pattern.length(); i++) {
             if (pattern.charAt(i) == '\\') {
                 i++;
-            } else if (pattern.charAt(i) == '{') {
+            } else if (pattern.charAt(i) == wanted) {
                 return i;
             }
         }
@@ -152,14 +153,11 @@ final class GlobPattern {
 
     /** The position of the bracket that closes a set. The first character of a set may be a bracket itself. */
     private static int endOfSet(String pattern, int begin) {
-        for (int i = begin; i < pattern.length(); i++) {
-            if (pattern.charAt(i) == '\\') {
-                i++;
-            } else if (pattern.charAt(i) == ']' && i > begin) {
-                return i;
-            }
+        int end = unescaped(pattern, ']', pattern.startsWith("]", begin) ? begin + 1 : begin);
+        if (end < 0) {
+            throw bad(pattern, "a bracket is not closed");
         }
-        throw bad(pattern, "a bracket is not closed");
+        return end;
     }
 
     /** The regular expression for the characters between brackets. */

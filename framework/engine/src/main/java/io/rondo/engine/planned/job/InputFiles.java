@@ -95,6 +95,19 @@ final class InputFiles {
         }
     }
 
+    /** The same for several paths. Throws USER {@code input-unreadable} if one cannot be listed. */
+    List<Found> ofAll(List<String> paths) {
+        List<Found> all = new ArrayList<>();
+        for (String path : paths) {
+            try {
+                all.addAll(of(path));
+            } catch (IOException e) {
+                throw InputSplitter.unreadable(path, e);
+            }
+        }
+        return all;
+    }
+
     private List<Found> listed(String path) throws IOException {
         Optional<Found> there = find(path);
         List<Found> files = new ArrayList<>();

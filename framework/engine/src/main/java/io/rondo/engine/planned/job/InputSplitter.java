@@ -175,14 +175,7 @@ final class InputSplitter {
      */
     List<Found> list(Input<?, ?> description, Function<String, String> resolve, boolean drained, Set<String> expired) {
         InputFiles files = new InputFiles(storages, resolve, versions, drained);
-        List<Found> all = new ArrayList<>();
-        for (String path : description.paths()) {
-            try {
-                all.addAll(files.of(path));
-            } catch (IOException e) {
-                throw unreadable(path, e);
-            }
-        }
+        List<Found> all = files.ofAll(description.paths());
         expired.addAll(files.expired());
         return all;
     }
@@ -237,7 +230,7 @@ final class InputSplitter {
                 && (blocks.size() > 1 || file.length() > most)
                 && compressed(storage, blocks);
         if (blocks.isEmpty()) {
-            packer.add(new FileSlice(file.uri(), file.identity(), 0, 0, 0, List.of()));
+            packer.add(new FileSlice(file.uri(), file.identity(), 0, 0, 0, List.of()), 0);
         } else if (format.splittable() && named.isEmpty() && !whole) {
             // Blocks that lie on no host are no reason for an uneven cut.
             boolean fitted = packer.most < splitBytes;
@@ -319,12 +312,8 @@ final class InputSplitter {
                 length = ahead.isEmpty() ? length : Math.max(length, ahead.first() + 1 - start);
                 length = ahead.isEmpty() || ahead.last() < start + length ? end - start : length;
             }
-            packer.add(part(block, start, length, compression), growth * length);
+            packer.add(InputSplit.part(block, start, length, compression), growth * length);
         }
-    }
-
-    static FileSlice part(FileSlice of, long start, long length, Optional<String> compression) {
-        return new FileSlice(of.uri(), of.identity(), start, length, of.fileLength(), of.hosts(), compression);
     }
 
     /**
@@ -343,10 +332,6 @@ final class InputSplitter {
             this.most = most;
             this.input = input;
             this.inOrder = inOrder;
-        }
-
-        void add(FileSlice slice) {
-            add(slice, slice.length());
         }
 
         /** @param bytes the size that counts for the split */

@@ -97,7 +97,7 @@ record MoreTasks(StageGraph graph, StatefulSteps stateful, List<ObjectStep> obje
             boolean cuts = slice.length() > room && isPlain.test(slice);
             do {
                 long length = cuts ? Math.min(room, end - start) : end - start;
-                slices.add(InputSplitter.part(slice, start, length, slice.compression()));
+                slices.add(InputSplit.part(slice, start, length, slice.compression()));
                 start += length;
                 room -= length;
                 if (room <= 0) {

@@ -8,7 +8,6 @@ import io.rondo.engine.planned.position.Move;
 import io.rondo.engine.planned.position.Position;
 import io.rondo.engine.planned.position.PositionCommands;
 import io.rondo.engine.planned.position.SourceTexts;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -154,16 +153,7 @@ public final class PositionEdit {
     }
 
     private List<Found> list(List<String> paths, boolean drained) {
-        InputFiles files = new InputFiles(storages, resolve, new BucketOutputs.Versions(), drained);
-        List<Found> all = new ArrayList<>();
-        for (String path : paths) {
-            try {
-                all.addAll(files.of(path));
-            } catch (IOException e) {
-                throw InputSplitter.unreadable(path, e);
-            }
-        }
-        return all;
+        return new InputFiles(storages, resolve, new BucketOutputs.Versions(), drained).ofAll(paths);
     }
 
     private Move done() {

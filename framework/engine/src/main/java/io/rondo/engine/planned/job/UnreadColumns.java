@@ -4,7 +4,6 @@ import io.rondo.api.Input;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.base.log.Warnings;
-import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.io.NamedColumns;
 import io.rondo.engine.planned.job.InputFiles.Found;
 import java.io.IOException;
@@ -59,15 +58,7 @@ final class UnreadColumns {
         if (!(input.format() instanceof NamedColumns format)) {
             return List.of();
         }
-        Storage.Entry file = found.file();
-        FileSlice whole = new FileSlice(
-                file.uri(),
-                file.identity(),
-                0,
-                file.length(),
-                file.length(),
-                List.of(),
-                WholeFiles.namedCompression(input, settings));
+        FileSlice whole = found.file().whole(WholeFiles.namedCompression(input, settings));
         try (InputFile content = found.storage().open(whole)) {
             return format.unreadColumns(content, whole);
         } catch (IOException | RuntimeException | StackOverflowError e) {

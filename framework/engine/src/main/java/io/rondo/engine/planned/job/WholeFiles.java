@@ -31,11 +31,7 @@ public final class WholeFiles {
         Optional<String> compression = namedCompression(input, settings);
         List<FileSlice> slices = new ArrayList<>();
         for (String path : input.paths()) {
-            for (InputFiles.Found found : files.of(path)) {
-                Storage.Entry file = found.file();
-                slices.add(new FileSlice(
-                        file.uri(), file.identity(), 0, file.length(), file.length(), List.of(), compression));
-            }
+            files.of(path).forEach(found -> slices.add(found.file().whole(compression)));
         }
         return slices;
     }
