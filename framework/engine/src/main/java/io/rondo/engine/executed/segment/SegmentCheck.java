@@ -13,8 +13,6 @@ import java.nio.file.attribute.BasicFileAttributes;
  */
 public final class SegmentCheck {
     private static final int STEP = 64 << 10;
-    /** Position in the end mark, after the number of records. */
-    private static final int DIGEST_AT = 8;
 
     private final InputStream in;
     private final OutputStream out;
@@ -64,7 +62,7 @@ public final class SegmentCheck {
             byte[] end = in.readNBytes(SegmentWriter.END_BYTES);
             return length == 0
                     && end.length == SegmentWriter.END_BYTES
-                    && SegmentHeader.getInt(end, DIGEST_AT) == segment.digest();
+                    && SegmentHeader.digestIn(end) == segment.digest();
         }
     }
 
@@ -84,7 +82,7 @@ public final class SegmentCheck {
             digest = SegmentHeader.digest(digest, header.checksum());
             return true;
         }
-        if (SegmentHeader.getInt(buffer, DIGEST_AT) != digest || in.read() >= 0) {
+        if (SegmentHeader.digestIn(buffer) != digest || in.read() >= 0) {
             throw new CorruptSegment("its end does not match its content");
         }
         return false;

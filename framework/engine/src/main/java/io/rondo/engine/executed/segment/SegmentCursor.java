@@ -73,7 +73,7 @@ public final class SegmentCursor implements Closeable {
     private void end() throws IOException {
         ByteView mark = new ByteView();
         read(mark, SegmentWriter.END_BYTES);
-        if (SegmentHeader.getInt(mark.bytes, Long.BYTES) != digest || position != source.length()) {
+        if (SegmentHeader.digestIn(mark.bytes) != digest || position != source.length()) {
             throw new CorruptSegment("its end does not match its content");
         }
         close();

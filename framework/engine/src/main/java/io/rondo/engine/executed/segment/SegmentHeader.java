@@ -3,6 +3,7 @@ package io.rondo.engine.executed.segment;
 import io.rondo.api.codec.ByteView;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /** The header of each block of a segment and of its end mark; see {@link SegmentWriter} for the format. */
@@ -20,6 +21,7 @@ final class SegmentHeader {
     private static final int EACH_BYTE = 0x0101_0101;
 
     private final byte[] bytes = new byte[BYTES];
+    private final ByteBuffer numbers = ByteBuffer.wrap(bytes);
     private final CRC32C crc = new CRC32C();
 
     /**
@@ -29,13 +31,13 @@ final class SegmentHeader {
      * @param format the feature level that defines the format
      */
     byte[] of(int length, int bucket, ByteView content, int format) {
-        putInt(bytes, 0, length);
-        putInt(bytes, BUCKET_AT, bucket);
+        numbers.putInt(0, length);
+        numbers.putInt(BUCKET_AT, bucket);
         crc.reset();
         crc.update(bytes, 0, CHECK_AT);
-        putInt(bytes, CHECK_AT, (int) crc.getValue() ^ (format * EACH_BYTE));
+        numbers.putInt(CHECK_AT, (int) crc.getValue() ^ (format * EACH_BYTE));
         crc.update(content.bytes, content.offset, content.length);
-        putInt(bytes, CRC_AT, (int) crc.getValue());
+        numbers.putInt(CRC_AT, (int) crc.getValue());
         return bytes;
     }
 
@@ -44,10 +46,10 @@ final class SegmentHeader {
         if (in.readNBytes(bytes, 0, BYTES) < BYTES) {
             throw new CorruptSegment("it ends too early");
         }
-        int length = getInt(bytes, 0);
+        int length = numbers.getInt(0);
         crc.reset();
         crc.update(bytes, 0, CHECK_AT);
-        int mark = (int) crc.getValue() ^ getInt(bytes, CHECK_AT);
+        int mark = (int) crc.getValue() ^ numbers.getInt(CHECK_AT);
         int format = mark & 0xFF;
         if (length < 0 || mark != format * EACH_BYTE) {
             throw new CorruptSegment("the length of a block is wrong");
@@ -65,7 +67,7 @@ final class SegmentHeader {
 
     /** Throws if the checksum of the bytes after the header is wrong. */
     void check() throws IOException {
-        if ((int) crc.getValue() != getInt(bytes, CRC_AT)) {
+        if ((int) crc.getValue() != numbers.getInt(CRC_AT)) {
             throw new CorruptSegment("a block's checksum is wrong");
         }
     }
@@ -76,11 +78,11 @@ final class SegmentHeader {
     }
 
     int bucket() {
-        return getInt(bytes, BUCKET_AT);
+        return numbers.getInt(BUCKET_AT);
     }
 
     int checksum() {
-        return getInt(bytes, CRC_AT);
+        return numbers.getInt(CRC_AT);
     }
 
     /** The digest of a segment's blocks so far, after one more block with this checksum. */
@@ -88,17 +90,8 @@ final class SegmentHeader {
         return 31 * before + checksum;
     }
 
-    static void putInt(byte[] bytes, int at, int value) {
-        bytes[at] = (byte) (value >>> 24);
-        bytes[at + 1] = (byte) (value >>> 16);
-        bytes[at + 2] = (byte) (value >>> 8);
-        bytes[at + 3] = (byte) value;
-    }
-
-    static int getInt(byte[] bytes, int at) {
-        return (bytes[at] & 0xFF) << 24
-                | (bytes[at + 1] & 0xFF) << 16
-                | (bytes[at + 2] & 0xFF) << 8
-                | bytes[at + 3] & 0xFF;
+    /** The digest in the bytes that follow the header of an end mark. It stands after the number of records. */
+    static int digestIn(byte[] end) {
+        return ByteBuffer.wrap(end).getInt(Long.BYTES);
     }
 }

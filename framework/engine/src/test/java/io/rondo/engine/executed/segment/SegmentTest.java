@@ -16,6 +16,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -159,7 +160,7 @@ class SegmentTest {
     }
 
     private static int bodyLength(byte[] segment, int at) {
-        return SegmentHeader.getInt(segment, at);
+        return ByteBuffer.wrap(segment).getInt(at);
     }
 
     private static byte[] joined(List<byte[]> blocks, byte[] end) {
