@@ -7,7 +7,6 @@ import io.rondo.engine.executed.segment.SegmentSource;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 
 /** Takes segments from a worker's answer, and verifies each while it stores it. Thread-safe. */
 record SegmentReceiver(FetchedSegments store, FetchMemory memory) {
@@ -18,7 +17,7 @@ record SegmentReceiver(FetchedSegments store, FetchMemory memory) {
         FetchedSegments.Room room = store.allocate(length);
         Copy copy = new Copy(answer, room);
         try {
-            SegmentCheck.copy(copy, OutputStream.nullOutputStream());
+            SegmentCheck.check(copy);
             return room;
         } catch (IOException | RuntimeException e) {
             store.release(room);

@@ -35,7 +35,6 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocations;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -308,7 +307,7 @@ class PartitionStreamTest {
         byte[] request = ShuffleRequest.WIRE.encode(new ShuffleRequest.ReadSegment(maps.get(0), 99, false));
         try (InputStream in =
                 service.read(request, new Caller(PeerRole.TASK, JOB)).open()) {
-            SegmentCheck.copy(in, OutputStream.nullOutputStream());
+            SegmentCheck.check(in);
         }
     }
 }

@@ -2,44 +2,38 @@ package io.rondo.engine.executed.segment;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 
 /**
- * Copies an encoded segment and verifies the checksums of its blocks, without decoding them. So damage is found while
+ * Verifies the checksums of the blocks of an encoded segment, without decoding them. So damage is found while
  * the worker that sent the segment is still known. See {@link SegmentWriter} for the format.
  */
 public final class SegmentCheck {
     private static final int STEP = 64 << 10;
 
     private final InputStream in;
-    private final OutputStream out;
     private final SegmentHeader header = new SegmentHeader();
     private byte[] buffer = {};
     private int digest;
 
-    private SegmentCheck(InputStream in, OutputStream out) {
+    private SegmentCheck(InputStream in) {
         this.in = in;
-        this.out = out;
     }
 
-    /**
-     * Copies one segment up to the end of the stream. Throws an IOException if it is damaged or has bytes after its
-     * end.
-     */
-    public static void copy(InputStream in, OutputStream out) throws IOException {
-        SegmentCheck check = new SegmentCheck(in, out);
+    /** Reads one segment up to the end of the stream. Throws an IOException if it is damaged or has bytes after its end. */
+    public static void check(InputStream in) throws IOException {
+        SegmentCheck check = new SegmentCheck(in);
         while (check.block()) {
-            // each call copies one block
+            // each call reads one block
         }
     }
 
     /** Throws an IOException if a segment is damaged or cannot be read. */
     public static void check(SegmentSource source) throws IOException {
         try (InputStream in = source.open()) {
-            copy(in, OutputStream.nullOutputStream());
+            check(in);
         }
     }
 
@@ -68,13 +62,11 @@ public final class SegmentCheck {
 
     private boolean block() throws IOException {
         int length = header.read(in);
-        out.write(header.bytes());
         int left = length == 0 ? SegmentWriter.END_BYTES : length;
         while (left > 0) {
             int part = Math.min(STEP, left);
             fill(part);
             header.update(buffer, part);
-            out.write(buffer, 0, part);
             left -= part;
         }
         header.check();

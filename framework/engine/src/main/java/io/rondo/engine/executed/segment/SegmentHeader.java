@@ -72,11 +72,6 @@ final class SegmentHeader {
         }
     }
 
-    /** The header as it was made or read. */
-    byte[] bytes() {
-        return bytes;
-    }
-
     int bucket() {
         return numbers.getInt(BUCKET_AT);
     }

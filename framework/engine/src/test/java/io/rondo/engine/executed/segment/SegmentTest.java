@@ -15,7 +15,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,17 +50,15 @@ class SegmentTest {
         return Pair.allOf(TestSegments.source(segment));
     }
 
-    private static byte[] copied(byte[] segment) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SegmentCheck.copy(new ByteArrayInputStream(segment), out);
-        return out.toByteArray();
+    private static void check(byte[] segment) throws IOException {
+        SegmentCheck.check(new ByteArrayInputStream(segment));
     }
 
     private static void assertDamaged(byte[] segment, String how) {
         IOException read = assertThrows(IOException.class, () -> read(segment), how);
         assertTrue(read.getMessage().startsWith("damaged segment"), read::toString);
-        IOException copied = assertThrows(IOException.class, () -> copied(segment), how);
-        assertTrue(copied.getMessage().startsWith("damaged segment"), copied::toString);
+        IOException checked = assertThrows(IOException.class, () -> check(segment), how);
+        assertTrue(checked.getMessage().startsWith("damaged segment"), checked::toString);
     }
 
     @Property(tries = 100)
@@ -73,7 +70,7 @@ class SegmentTest {
         List<Pair> pairs = pairs(new Random(seed), records, longestValue);
         byte[] segment = TestSegments.segment(pairs);
         assertEquals(pairs, read(segment));
-        assertArrayEquals(segment, copied(segment));
+        check(segment);
     }
 
     @Test
@@ -116,7 +113,7 @@ class SegmentTest {
             assertTrue(message.contains("format of feature level " + (JobLevel.CURRENT + 1)), message);
             assertEquals(
                     message,
-                    assertThrows(IOException.class, () -> copied(segment)).getMessage());
+                    assertThrows(IOException.class, () -> check(segment)).getMessage());
         }
     }
 
@@ -185,7 +182,7 @@ class SegmentTest {
         }
         assertEquals(SegmentHeader.BYTES, forCursor.read);
         Endless forCheck = new Endless(start);
-        assertThrows(IOException.class, () -> SegmentCheck.copy(forCheck, OutputStream.nullOutputStream()));
+        assertThrows(IOException.class, () -> SegmentCheck.check(forCheck));
         assertEquals(SegmentHeader.BYTES, forCheck.read);
     }
 
