@@ -181,7 +181,7 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
                         new Form.Start(aggregation),
                         (key, value, out) -> out.emit(key, start.apply(value)))
                 .gather(verb, format, Flow.INTERNAL, grouping)
-                .mapValues(verb, types, functions, new Form.Finish(aggregation), aggregation.finish())
+                .mapValues(verb, types, functions, new Form.Finish(), aggregation.finish())
                 .with(Keys.UNIQUE);
     }
 

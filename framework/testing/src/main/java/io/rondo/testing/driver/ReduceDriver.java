@@ -99,7 +99,7 @@ public final class ReduceDriver<K, V, K2, V2> extends Driver<K2, V2, ReduceDrive
         try (current) {
             Reducer<K, V, K2, V2> reducer = instance.get();
             reducer.setup(context);
-            shuffle.reduce(0, reducer, out);
+            shuffle.reduce(reducer, out);
             reducer.cleanup(out);
         }
     }

@@ -68,10 +68,6 @@ public final class LookupTable {
         private long pageBytes;
         private long announced;
 
-        public Builder() {
-            this(Long.MAX_VALUE, bytes -> {});
-        }
-
         /**
          * @param maxBytes the memory above which {@link TooLarge} is thrown
          * @param account is told the table's size before the table grows to it

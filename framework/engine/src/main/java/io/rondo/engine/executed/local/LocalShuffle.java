@@ -17,7 +17,6 @@ import io.rondo.engine.executed.shuffle.ReduceInput;
 import io.rondo.engine.executed.shuffle.RowSender;
 import io.rondo.engine.executed.table.FlatRows;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /** A shuffle of single records outside a job, which is sorted as on a cluster and stays in memory. For one thread. */
@@ -34,20 +33,14 @@ public final class LocalShuffle<K, V> {
     private final ShuffleShape<K, V> shape;
     private final FlatRows flat;
     private final RowSender<K, V> sender;
-    private final List<SegmentWriter> writers = new ArrayList<>();
+    private final SegmentWriter writer = new SegmentWriter(bytes);
 
-    /** Empty until a partition is reduced. */
-    private final List<SegmentSource> segments = new ArrayList<>();
-
+    /** @param shape has one partition */
     @SuppressWarnings("unchecked") // the columns hold the encodings of these values
     public LocalShuffle(ShuffleShape<K, V> shape) {
         this.shape = shape;
         this.flat = FlatRows.ofEncodings((Codec<Object>) shape.values());
-        this.sender = new RowSender<>(
-                shape, flat, (partition, chunk) -> writers.get(partition).write(0, chunk));
-        for (int i = 0; i < shape.partitions(); i++) {
-            writers.add(new SegmentWriter(bytes));
-        }
+        this.sender = new RowSender<>(shape, flat, (partition, chunk) -> writer.write(0, chunk));
     }
 
     /** Adds a copy of a record; key and value may be changed afterwards. */
@@ -56,21 +49,17 @@ public final class LocalShuffle<K, V> {
     }
 
     /**
-     * Passes the groups of one partition to a reducer, in order, once all records have been added. The caller calls the
+     * Passes the groups to a reducer, in order. It is called once, after all records have been added. The caller calls the
      * reducer's setup and cleanup.
      *
      * @throws Exception unchanged from the reducer
      */
-    public <K2, V2> void reduce(int part, Reducer<K, V, K2, V2> reducer, Emitter<K2, V2> out) throws Exception {
-        if (segments.isEmpty()) {
-            sender.flush();
-            for (SegmentWriter writer : writers) {
-                segments.add(writer.end().source());
-            }
-            bytes.seal();
-        }
+    public <K2, V2> void reduce(Reducer<K, V, K2, V2> reducer, Emitter<K2, V2> out) throws Exception {
+        sender.flush();
+        SegmentSource segment = writer.end().source();
+        bytes.seal();
         try (Partition partition =
-                new Partition(List.of(segments.get(part)), Partition.Order.SORT, flat, shape.keys(), settings)) {
+                new Partition(List.of(segment), Partition.Order.SORT, flat, shape.keys(), settings)) {
             reduce(new ReduceInput<>(partition, shape), reducer, out);
         }
     }

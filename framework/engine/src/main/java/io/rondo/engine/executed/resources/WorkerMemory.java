@@ -25,7 +25,6 @@ public final class WorkerMemory {
     private static final int TOLERATED_PART = 8;
 
     private final long total;
-    private final int slots;
     private final long share;
     private final long guarantee;
     private final Share keptOutputs = new Share(false);
@@ -61,16 +60,10 @@ public final class WorkerMemory {
     /** @param bytes for all slots together */
     public WorkerMemory(long bytes, int slots) {
         this.total = bytes;
-        this.slots = Math.max(1, slots);
-        this.share = bytes / this.slots;
+        this.vacant = Math.max(1, slots);
+        this.share = bytes / vacant;
         this.guarantee = share / 2;
-        this.free = bytes - guarantee * this.slots;
-        this.vacant = this.slots;
-    }
-
-    /** Number of slots that share the memory. */
-    public int slots() {
-        return slots;
+        this.free = bytes - guarantee * vacant;
     }
 
     /** An equal part for each slot, in bytes. Buffers that every attempt needs are sized by it. */

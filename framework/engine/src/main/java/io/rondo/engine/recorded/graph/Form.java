@@ -206,5 +206,5 @@ public sealed interface Form {
     record Start(Aggregation aggregation) implements Form {}
 
     /** Replaces the partial result of a group by its results. */
-    record Finish(Aggregation aggregation) implements Form {}
+    record Finish() implements Form {}
 }

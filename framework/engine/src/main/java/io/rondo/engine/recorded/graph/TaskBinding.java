@@ -28,12 +28,6 @@ public final class TaskBinding {
 
     private TaskContext context;
     private Thread thread;
-    private boolean used;
-
-    /** Whether the program has counters or lookups, so that its functions can run only on a task's thread. */
-    public boolean used() {
-        return used;
-    }
 
     /** Called on the task's thread before any function of the program. */
     public void bind(TaskContext task) {
@@ -102,14 +96,12 @@ public final class TaskBinding {
 
     /** A counter that counts in the bound task. */
     public Counter counter(String group, String name) {
-        used = true;
         return new BoundCounter(group, name);
     }
 
     /** The lookup that asks the table of a step. */
     @SuppressWarnings("unchecked")
     public <K, V> Lookup<K, V> lookup(int step) {
-        used = true;
         return key -> {
             BoundTable table = tables.get(step);
             boolean own = Thread.currentThread() == thread;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class LookupTableTest {
     private final Codec<Object> strings = Codecs.key(DataType.of(String.class));
-    private final LookupTable.Builder builder = new LookupTable.Builder();
+    private final LookupTable.Builder builder = new LookupTable.Builder(Long.MAX_VALUE, bytes -> {});
 
     @Test
     void anEmptyTableHasNoKey() {
