@@ -1,15 +1,12 @@
 package io.rondo.engine.recorded;
 
 import io.rondo.api.Emitter;
-import io.rondo.api.Mapper;
-import io.rondo.api.TaskContext;
 import io.rondo.engine.data.codec.Pair;
 
 /** Passes on the first records of a task, and drops the others. */
-final class Limit implements Mapper<Object, Object, Object, Object> {
+final class Limit extends MapperOfTask {
     private final boolean packs;
     private long remaining;
-    private Integer task;
 
     private Limit(long count, boolean packs) {
         this.remaining = count;
@@ -24,11 +21,6 @@ final class Limit implements Mapper<Object, Object, Object, Object> {
     /** Takes such pairs, and emits their records. */
     static Limit unpacking(long count) {
         return new Limit(count, false);
-    }
-
-    @Override
-    public void setup(TaskContext context) {
-        task = context.task();
     }
 
     @Override

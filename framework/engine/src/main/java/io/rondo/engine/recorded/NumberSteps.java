@@ -4,9 +4,7 @@ import io.rondo.api.Emitter;
 import io.rondo.api.Function2;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Lookup;
-import io.rondo.api.Mapper;
 import io.rondo.api.Reducer;
-import io.rondo.api.TaskContext;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.ResultTypes;
@@ -85,14 +83,8 @@ final class NumberSteps {
                         .step());
     }
 
-    private static final class Placing implements Mapper<Object, Object, Object, Object> {
-        private int task;
+    private static final class Placing extends MapperOfTask {
         private long records;
-
-        @Override
-        public void setup(TaskContext context) {
-            task = context.task();
-        }
 
         @Override
         public void map(Object key, Object value, Emitter<Object, Object> out) {
@@ -100,14 +92,8 @@ final class NumberSteps {
         }
     }
 
-    private static final class Counting implements Mapper<Object, Object, Object, Object> {
-        private int task;
+    private static final class Counting extends MapperOfTask {
         private long records;
-
-        @Override
-        public void setup(TaskContext context) {
-            task = context.task();
-        }
 
         @Override
         public void map(Object key, Object value, Emitter<Object, Object> out) {

@@ -3,7 +3,6 @@ package io.rondo.engine.recorded;
 import io.rondo.api.Emitter;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Mapper;
-import io.rondo.api.TaskContext;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.recorded.graph.Action;
@@ -67,17 +66,11 @@ public final class ShowSteps {
         return step.form() instanceof Form.Print;
     }
 
-    private static final class Sending implements Mapper<Object, Object, Object, Object> {
+    private static final class Sending extends MapperOfTask {
         private final boolean withKeys;
-        private int task;
 
         Sending(boolean withKeys) {
             this.withKeys = withKeys;
-        }
-
-        @Override
-        public void setup(TaskContext context) {
-            task = context.task();
         }
 
         @Override

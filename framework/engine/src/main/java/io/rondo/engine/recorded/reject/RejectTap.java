@@ -66,6 +66,11 @@ public final class RejectTap {
         }
     }
 
+    /** Adds a record that does not come straight from a file. */
+    void add(String text, String column, String reason) {
+        add(Place.NO_FILE, 0, 0, new Entry(0, 0, text, column, reason));
+    }
+
     private void endBlock() {
         if (!block.isEmpty()) {
             out.emit(blockStart, block);

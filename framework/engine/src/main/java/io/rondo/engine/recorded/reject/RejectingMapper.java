@@ -97,7 +97,7 @@ public final class RejectingMapper implements Mapper<Object, Object, Object, Obj
         if (input.filter(TappedInput::isReading).isPresent()) {
             input.get().reject(tap, key, text, reason);
         } else {
-            tap.add(Place.NO_FILE, 0, 0, new Entry(0, 0, text, null, reason));
+            tap.add(text, null, reason);
         }
     }
 

@@ -33,11 +33,7 @@ public final class SinkScreen implements Mapper<Object, Object, Object, Object> 
 
     private void reject(String text, RefusingSink.Refusal refusal) {
         String column = refusal.column();
-        tap.add(
-                Place.NO_FILE,
-                0,
-                0,
-                new Entry(0, 0, text, column.isEmpty() ? null : column, sink + ": " + refusal.reason()));
+        tap.add(text, column.isEmpty() ? null : column, sink + ": " + refusal.reason());
     }
 
     @Override

@@ -77,11 +77,7 @@ public final class TappedInput {
         reader.setAside(new RejectingSource.Rejects() {
             @Override
             public void add(String text, String column, String reason) {
-                ofReader.add(
-                        Place.NO_FILE,
-                        0,
-                        0,
-                        new Entry(0, 0, text, column.isEmpty() ? null : column, source + ": " + reason));
+                ofReader.add(text, column.isEmpty() ? null : column, source + ": " + reason);
             }
 
             @Override
