@@ -9,21 +9,19 @@ import io.rondo.engine.data.codec.DataType;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.KeyHash;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * How records pass through the shuffle. {@code boundaries} are the upper bounds (exclusive) of the key ranges of a
- * total order. Without boundaries and partitioner, the part of the key that determines the group is hashed. Only that
- * part is compared with boundaries, so that no range ends inside a group. For the thread of one task.
+ * How records pass through the shuffle. Without boundaries and partitioner, the part of the key that determines the group is
+ * hashed. Only that part is compared with boundaries, so that no range ends inside a group. For the thread of one task.
  */
 public record ShuffleShape<K, V>(
         Codec<K> keys,
         Codec<V> values,
         Optional<Combiner<V>> fold,
         Optional<Partitioner<K>> partitioner,
-        List<byte[]> boundaries,
+        Boundaries boundaries,
         int partitions,
         GroupPartitions groupPartitions) {
 
@@ -34,7 +32,7 @@ public record ShuffleShape<K, V>(
             Optional<Partitioner<K>> partitioner,
             List<byte[]> boundaries,
             int partitions) {
-        this(keys, values, fold, partitioner, boundaries, partitions, new GroupPartitions());
+        this(keys, values, fold, partitioner, new Boundaries(boundaries), partitions, new GroupPartitions());
     }
 
     /** Encodes a key, or copies an {@link EncodedKey}. */
@@ -76,7 +74,7 @@ public record ShuffleShape<K, V>(
         if (boundaries.isEmpty()) {
             return KeyHash.partition(bytes, offset, keys.hashedLength(bytes, offset, length), partitions);
         }
-        return rangeOf(bytes, offset, keys.groupLength(bytes, offset, length));
+        return boundaries.rangeOf(bytes, offset, keys.groupLength(bytes, offset, length));
     }
 
     /**
@@ -96,21 +94,6 @@ public record ShuffleShape<K, V>(
         }
     }
 
-    private int rangeOf(byte[] bytes, int offset, int length) {
-        int low = 0;
-        int high = boundaries.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            byte[] bound = boundaries.get(middle);
-            if (Arrays.compareUnsigned(bytes, offset, offset + length, bound, 0, bound.length) < 0) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
-        }
-        return low;
-    }
-
     /** The same shape for records that are views of their bytes. */
     @SuppressWarnings("unchecked") // a codec that is not plain is given what it was made for
     public ShuffleShape<Object, Object> ofViews() {
@@ -121,6 +104,7 @@ public record ShuffleShape<K, V>(
                 Optional.empty(),
                 Optional.empty(),
                 boundaries,
-                partitions);
+                partitions,
+                new GroupPartitions());
     }
 }

@@ -22,6 +22,9 @@ public final class RowSender<K, V> implements Emitter<K, V> {
     private static final long MIN_BYTES = 256 << 10;
     private static final long MAX_BYTES = 8 << 20;
 
+    /** The partition of a record that gets one when it is sent. The processor would stall on a key that was only just written. */
+    private static final int NOT_CHOSEN = -1;
+
     private final ShuffleShape<K, V> shape;
     private final FlatRows flat;
     private final Scatter scatter;
@@ -74,7 +77,11 @@ public final class RowSender<K, V> implements Emitter<K, V> {
         }
         records.truncate(size); // the partitioner may have refused the last record
         records.encode(shape, key, value);
-        partitions[size] = key instanceof RawKey raw ? raw.partition : records.partition(shape, size);
+        if (key instanceof RawKey raw) {
+            partitions[size] = raw.partition;
+        } else {
+            partitions[size] = shape.partitioner().isPresent() ? records.partition(shape, size) : NOT_CHOSEN;
+        }
         size++;
         if (records.bytes() + 2L * Long.BYTES * size >= maxBytes) {
             flush();
@@ -101,7 +108,11 @@ public final class RowSender<K, V> implements Emitter<K, V> {
 
     /** Sends the rows that wait. */
     public void flush() {
-        write(batches.size() > 0 ? batches.columns() : records.columns(), size, partitions);
+        if (batches.size() > 0) {
+            write(batches.columns(), size, partitions);
+        } else {
+            write(records, size, partitions);
+        }
         batches.clear();
         records.clear();
         size = 0;
@@ -110,11 +121,16 @@ public final class RowSender<K, V> implements Emitter<K, V> {
     /** Sends and removes records that were encoded elsewhere. No row may be waiting. */
     void send(EncodedRecords others) {
         int[] chosen = new int[others.size()];
-        for (int row = 0; row < chosen.length; row++) {
-            chosen[row] = others.partition(shape, row);
-        }
-        write(others.columns(), chosen.length, chosen);
+        Arrays.fill(chosen, NOT_CHOSEN);
+        write(others, chosen.length, chosen);
         others.clear();
+    }
+
+    private void write(EncodedRecords encoded, int count, int[] chosen) {
+        for (int row = 0; row < count; row++) {
+            chosen[row] = chosen[row] == NOT_CHOSEN ? encoded.partition(shape, row) : chosen[row];
+        }
+        write(encoded.columns(), count, chosen);
     }
 
     private void write(Column[] columns, int count, int[] chosen) {

@@ -91,8 +91,16 @@ final class RowOrder {
         keys.packed.ensure(1);
         groupKeys.packed = keys.packed;
         if (ownOrder.isPresent() || size < MIN_ROWS || !seemToRepeat() || !sortGroups()) {
-            Arrays.setAll(rows, row -> row);
+            for (int from = 0; from < size; from += found.length) {
+                number(from, Math.min(size, from + found.length));
+            }
             sort.begin(rows, size);
+        }
+    }
+
+    private void number(int from, int to) {
+        for (int row = from; row < to; row++) {
+            rows[row] = row;
         }
     }
 

@@ -56,7 +56,7 @@ public final class ByteKeys implements KeyTable {
     private final boolean strings;
     private final Codec<Object> text = Codecs.shuffleKey(DataType.of(String.class));
     private final ByteInput in = new ByteInput();
-    private final ByteOutput known = new ByteOutput(256);
+    private final ByteOutput known = SpareArrays.output(256);
     /** Where each key starts; the element after the last is the end of the last key. */
     private int[] starts = new int[FIRST_SLOTS];
 
@@ -303,7 +303,7 @@ public final class ByteKeys implements KeyTable {
 
     @Override
     public void release() {
-        SpareArrays.offer(slots);
+        SpareArrays.offer(slots, size == 0 ? known.bytes : null); // keys stay readable
         slots = null;
     }
 }

@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.table;
 
+import io.rondo.plan.bytes.ByteOutput;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Array;
 import java.util.List;
@@ -32,6 +33,24 @@ public final class SpareArrays {
 
     static byte[] bytes(int length) {
         return take(byte[].class, length, byte[]::new);
+    }
+
+    /** An output that grows into spare arrays, and offers each array that it has outgrown. Nobody else may keep its array. */
+    static ByteOutput output(int capacity) {
+        return new ByteOutput(capacity) {
+            @Override
+            protected void overflow(int count) {
+                byte[] outgrown = bytes;
+                if (count > limit || limit > Integer.MAX_VALUE / 4) {
+                    super.overflow(count);
+                } else {
+                    bytes = bytes(2 * limit);
+                    limit = bytes.length;
+                    System.arraycopy(outgrown, 0, bytes, 0, position);
+                }
+                offer((Object) outgrown);
+            }
+        };
     }
 
     private static <T> T take(Class<T> type, int length, IntFunction<T> fresh) {
