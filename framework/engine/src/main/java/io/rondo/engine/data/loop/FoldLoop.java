@@ -153,9 +153,19 @@ public abstract class FoldLoop {
                 if (value != null) {
                     Object state = start.apply(value);
                     Object both = merge.combine(states.get(groups[i]), state);
+                    if (both instanceof Long box) {
+                        long number = box; // now, or the box would have to outlive the next allocation
+                        both = inNewBox(number);
+                    }
                     merged.set(groups[i], Objects.requireNonNull(both, "a fold has returned null"));
                 }
             }
+        }
+
+        /** The JIT compiler removes a new box, and would keep one that may come from a cache. */
+        @SuppressWarnings({"removal", "BoxedPrimitiveConstructor"})
+        private static Long inNewBox(long number) {
+            return new Long(number);
         }
     }
 }
