@@ -190,11 +190,13 @@ final class InputFiles {
         tables.requireNoTable(found.storage(), found.file());
         List<String> way = new ArrayList<>(above);
         way.add(found.file().identity());
+        int first = files.size();
         for (Entry child : listings.list(found.storage(), found.file())) {
             if (!hidden(found.storage().name(child))) {
                 collect(new Found(found.storage(), child), way, files);
             }
         }
+        new DeadFiles(listings).warn(found, files.subList(first, files.size()));
     }
 
     /** Names that Hadoop's input formats skip, and the lock file that Excel keeps beside an open workbook. */

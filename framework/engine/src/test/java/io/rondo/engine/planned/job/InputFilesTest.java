@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.job;
 
+import io.rondo.base.log.Warnings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -201,6 +202,61 @@ class InputFilesTest {
             assertEquals(
                     List.of("lake/t/" + partition + "/a.parquet"),
                     files(directory + "/lake/t/" + partition + "/" + file));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "base_0000001 base_0000002, base_0000001 has been replaced",
+        "base_0000005_v0000009 delta_0000005_0000005_0000, delta_0000005_0000005_0000 has been replaced",
+        "delta_0000001_0000001_0000 delta_0000001_0000002_v0000007, delta_0000001_0000001_0000 has been replaced",
+        "delta_0000001_0000001 delete_delta_0000002_0000002_0000, delete_delta_0000002_0000002_0000 deletes rows",
+        "base_0000002 delta_0000003_0000003_0000 delta_0000003_0000003_0001 delta_0000004_0000006,",
+        "base_1 base_2 delta_1_2 base_202401 base_202402,"
+    })
+    void aTableOfHiveIsReadWithAWarningIfSomeFilesAreDead(String directories, String finding) throws IOException {
+        for (String name : directories.split(" ")) {
+            create("t/day=1/" + name + "/000000_0");
+        }
+
+        List<String> warnings = warningsOfReading("t", directories.split(" ").length);
+
+        assertEquals(finding == null ? 0 : 1, warnings.size(), warnings::toString);
+        warnings.forEach(text -> assertTrue(text.contains("of Hive, in which " + finding), text));
+    }
+
+    @Test
+    void aStreamOfSparkIsReadWithAWarningIfItsLogLacksAFile() throws IOException {
+        for (String file : List.of("a", "b", "day=1/c")) {
+            create("t/" + file + ".json");
+        }
+        String line = "{\"path\":\"hdfs://elsewhere/t/%s.json\",\"size\":0,\"action\":\"add\"}\n";
+        Path log = Files.createDirectory(directory.resolve("t/_spark_metadata"));
+        Files.writeString(log.resolve("8"), "v1\n" + line.formatted("expired"));
+        Files.writeString(log.resolve("9.compact"), "v1\n" + line.formatted("a") + line.formatted("b"));
+        Files.writeString(log.resolve("10"), "v1\n" + line.formatted("day=1/c"));
+        assertEquals(List.of(), warningsOfReading("t", 3));
+
+        create("t/expired.json");
+
+        String warning = warningsOfReading("t", 4).get(0);
+        assertTrue(warning.contains("Spark, whose log _spark_metadata lacks expired.json"), warning);
+    }
+
+    @Test
+    void aTableOfDuckLakeIsReadWithAWarningIfRowsAreDeleted() throws IOException {
+        create("t/ducklake-01970e6c-1f0a-7c3b-9d2e-5a6b7c8d9e0f.parquet");
+        assertEquals(List.of(), warningsOfReading("t", 1));
+
+        create("t/ducklake-01970e6c-2f0a-7c3b-9d2e-5a6b7c8d9e0f-delete.parquet");
+
+        assertTrue(warningsOfReading("t", 2).get(0).contains("DuckLake"));
+    }
+
+    private List<String> warningsOfReading(String path, int expectedFiles) throws IOException {
+        try (Warnings.Watch watch = Warnings.watch(false)) {
+            assertEquals(expectedFiles, files(directory + "/" + path).size());
+            return watch.given();
         }
     }
 
