@@ -3,6 +3,7 @@ package io.rondo.engine.executed.segment;
 import io.rondo.engine.data.disk.Interrupts;
 import io.rondo.engine.executed.resources.Revocable;
 import io.rondo.engine.executed.resources.WorkerMemory;
+import io.rondo.plan.bytes.SparePages;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.slf4j.LoggerFactory;
 
@@ -22,10 +25,10 @@ import org.slf4j.LoggerFactory;
  * The engine's spill buffer. Bytes are appended to pages of memory as long as a share grants them, and from there on to a
  * scratch file. If the memory is revoked, the pages move to a second file, even while they are being read.
  *
- * <p>One thread appends and seals. After that, any thread may read. This object's monitor guards the pages and their file.
+ * <p>One thread appends and seals. After that, any thread may read. This object's monitor guards the pages, their file and streams.
  */
 public final class PagedBytes implements Revocable, Closeable {
-    static final int PAGE = 128 << 10;
+    static final int PAGE = SparePages.BYTES;
 
     private final WorkerMemory.Share memory;
     private final Path directory;
@@ -50,6 +53,9 @@ public final class PagedBytes implements Revocable, Closeable {
     private OutputStream out;
     private RandomAccessFile reader;
 
+    /** The open streams that have been given a page. Only without any may the pages go to another buffer. */
+    private final Set<Ranges> streams = new HashSet<>();
+
     public PagedBytes(WorkerMemory.Share memory, Path directory) {
         this.memory = memory;
         this.directory = directory;
@@ -71,7 +77,7 @@ public final class PagedBytes implements Revocable, Closeable {
 
     public void append(byte[] bytes, int offset, int length) throws IOException {
         for (int done = 0; done < length; ) {
-            tail = tail == null ? new byte[PAGE] : tail;
+            tail = tail == null ? SparePages.take() : tail;
             int count = Math.min(length - done, PAGE - filled);
             System.arraycopy(bytes, offset + done, tail, filled, count);
             done += count;
@@ -131,7 +137,8 @@ public final class PagedBytes implements Revocable, Closeable {
     }
 
     /** Returns null if the page has been revoked. */
-    private synchronized byte[] pageAt(long position) {
+    private synchronized byte[] pageAt(long position, Ranges stream) {
+        streams.add(stream);
         return pages.isEmpty() ? null : pages.get((int) (position / PAGE));
     }
 
@@ -201,7 +208,7 @@ public final class PagedBytes implements Revocable, Closeable {
             }
             long position = starts[range] + done;
             int count = Math.min(PAGE, lengths[range] - done);
-            byte[] page = position < paged ? pageAt(position) : null;
+            byte[] page = position < paged ? pageAt(position, this) : null;
             if (page != null) {
                 int from = (int) (position % PAGE);
                 count = Math.min(count, PAGE - from);
@@ -250,6 +257,10 @@ public final class PagedBytes implements Revocable, Closeable {
 
         @Override
         public void close() throws IOException {
+            refilled(buffer, 0, 0);
+            synchronized (PagedBytes.this) {
+                streams.remove(this);
+            }
             if (channel != null) {
                 channel.close();
             }
@@ -260,6 +271,9 @@ public final class PagedBytes implements Revocable, Closeable {
     @Override
     public synchronized void close() throws IOException {
         memory.unregister(this);
+        if (streams.isEmpty()) {
+            pages.forEach(SparePages::offer);
+        }
         dropPages();
         OutputStream open = out;
         RandomAccessFile reading = reader;

@@ -43,6 +43,23 @@ class PagedBytesTest {
     }
 
     @Test
+    void aPageThatIsStillReadDoesNotGoToAnotherBuffer() throws IOException {
+        new Random(1).nextBytes(content);
+        InputStream in;
+        try (PagedBytes bytes = new PagedBytes(memory.open(), scratch)) {
+            bytes.append(content, 0, PagedBytes.PAGE);
+            bytes.seal();
+            in = bytes.read(new long[] {0}, new int[] {PagedBytes.PAGE});
+            assertEquals(content[0], (byte) in.read());
+        }
+        try (in;
+                PagedBytes next = new PagedBytes(memory.open(), scratch)) {
+            next.append(new byte[PagedBytes.PAGE], 0, PagedBytes.PAGE);
+            assertArrayEquals(Arrays.copyOfRange(content, 1, PagedBytes.PAGE), in.readAllBytes());
+        }
+    }
+
+    @Test
     void pagesThatCannotBeWrittenStayInMemory() throws IOException {
         readWhileRevoked(Files.createFile(scratch.resolve("in-the-way")), 2 * PagedBytes.PAGE);
     }

@@ -3,6 +3,7 @@ package io.rondo.formats.parquet.write;
 import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32;
@@ -17,14 +18,12 @@ final class FinishedPages {
     private static final int RLE = 3;
 
     @SuppressWarnings("ArrayRecordComponent")
-    private record Page(byte[] header, byte[] body, int firstRow) {
-        int length() {
-            return header.length + body.length;
-        }
-
+    private record Page(byte[] header, List<ByteBuffer> body, int length, int firstRow) {
         void writeTo(OutputStream out) throws IOException {
             out.write(header);
-            out.write(body);
+            for (ByteBuffer part : body) {
+                out.write(part.array(), part.arrayOffset() + part.position(), part.remaining());
+            }
         }
     }
 
@@ -69,19 +68,23 @@ final class FinishedPages {
     }
 
     private Page page(int type, ThriftOutput details, ByteOutput content, int firstRow) throws IOException {
-        byte[] body = compressor.compress(content);
+        List<ByteBuffer> body = compressor.compress(content);
         CRC32 checksum = new CRC32();
-        checksum.update(body);
+        int length = 0;
+        for (ByteBuffer part : body) {
+            checksum.update(part.duplicate());
+            length += part.remaining();
+        }
         byte[] header = new ThriftOutput()
                 .i32(1, type)
                 .i32(2, content.position)
-                .i32(3, body.length)
+                .i32(3, length)
                 .i32(4, (int) checksum.getValue())
                 .struct(type == DATA_PAGE ? 5 : 7, details.finish())
                 .finish();
-        storedBytes += header.length + body.length;
+        storedBytes += header.length + length;
         plainBytes += header.length + content.position;
-        return new Page(header, body, firstRow);
+        return new Page(header, body, header.length + length, firstRow);
     }
 
     /** @param start the position in the file */

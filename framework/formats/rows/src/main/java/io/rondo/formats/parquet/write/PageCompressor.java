@@ -6,7 +6,9 @@ import io.rondo.plan.bytes.ByteOutput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.GZIPOutputStream;
@@ -29,6 +31,8 @@ final class PageCompressor {
 
     /** Its number in files. */
     final int codec;
+
+    final PageStore store = new PageStore();
 
     private final Map<Thread, Buffers> buffers = new ConcurrentHashMap<>();
 
@@ -64,16 +68,17 @@ final class PageCompressor {
         return page;
     }
 
-    byte[] compress(ByteOutput plain) throws IOException {
+    /** Returns the parts of the compressed page, which are valid until the {@link #store} is cleared. */
+    List<ByteBuffer> compress(ByteOutput plain) throws IOException {
         return switch (codec) {
             case SNAPPY -> snappy(plain.bytes, plain.position);
-            case GZIP -> gzip(plain.bytes, plain.position);
-            case ZSTD -> zstd(plain.bytes, plain.position);
-            default -> Arrays.copyOf(plain.bytes, plain.position);
+            case GZIP -> List.of(ByteBuffer.wrap(gzip(plain.bytes, plain.position)));
+            case ZSTD -> List.of(ByteBuffer.wrap(zstd(plain.bytes, plain.position)));
+            default -> store.keep(plain.bytes, plain.position);
         };
     }
 
-    private byte[] snappy(byte[] bytes, int length) throws IOException {
+    private List<ByteBuffer> snappy(byte[] bytes, int length) throws IOException {
         PageBuffer compressed = ofThread().compressed();
         if (!allowsThreads()) {
             plainBytes += length;
@@ -92,7 +97,7 @@ final class PageCompressor {
         } else {
             SnappyBlocks.compress(bytes, 0, length, compressed);
         }
-        byte[] body = Arrays.copyOf(compressed.bytes, compressed.position);
+        List<ByteBuffer> body = store.keep(compressed.bytes, compressed.position);
         compressed.clear();
         return body;
     }

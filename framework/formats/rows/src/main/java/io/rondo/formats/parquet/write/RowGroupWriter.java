@@ -186,6 +186,7 @@ public final class RowGroupWriter implements RowEncoding.Rows {
 
     private void writeGroup() throws IOException {
         file.writeGroup(columns, groupRows);
+        compressor.store.clear();
         groupRows = 0;
     }
 
