@@ -88,6 +88,12 @@ final class BinaryChunkWriter extends ChunkWriter {
         int[] known = dictionary.idsByCode(texts);
         byte[] bytes = texts.packed.bytes;
         for (int i = from; i < to; i++) {
+            if (known != null && texts.nulls == null) {
+                i = addKnown(known, texts.codes, rows, i, to);
+                if (i == to) {
+                    break;
+                }
+            }
             int row = rows[i];
             int place = (i - from) % AT_ONCE;
             if (known == null && place == 0) {
@@ -117,6 +123,18 @@ final class BinaryChunkWriter extends ChunkWriter {
             }
         }
         return to;
+    }
+
+    /** Adds rows as long as their codes are known, and returns where it has stopped. */
+    private int addKnown(int[] known, long[] codes, int[] rows, int from, int to) {
+        int[] target = ids;
+        int shift = values - from;
+        int i = from;
+        for (; i < to && known[(int) codes[rows[i]]] > 0; i++) {
+            target[i + shift] = known[(int) codes[rows[i]]] - 1;
+        }
+        values = i + shift;
+        return i;
     }
 
     /** Returns the place of a text that is not UTF-8, which fails the file. Short texts in ASCII are checked all at once. */

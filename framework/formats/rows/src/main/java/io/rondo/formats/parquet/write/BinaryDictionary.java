@@ -187,7 +187,9 @@ final class BinaryDictionary {
 
     /** Puts the ids of the listed rows into {@code ids} while they are remembered objects. Returns how many are. */
     int findRecent(Column strings, int[] rows, int from, int to, int[] ids, int at) {
-        int i = from;
+        int i = strings.codes == null
+                ? from
+                : findByCodes(strings.objects, strings.codes, rows, from, to, ids, at - from);
         for (; i < to && strings.objects[rows[i]] != null; i++) {
             int slot = recentSlot(strings, rows[i]);
             if (recent[slot] != strings.objects[rows[i]]) {
@@ -196,6 +198,21 @@ final class BinaryDictionary {
             ids[at + i - from] = recentIds[slot];
         }
         return i - from;
+    }
+
+    /** The same in a shorter loop. Returns where it has stopped. */
+    private int findByCodes(Object[] strings, long[] codes, int[] rows, int from, int to, int[] ids, int shift) {
+        Object[] known = recent;
+        int[] knownIds = recentIds;
+        for (int i = from; i < to; i++) {
+            int row = rows[i];
+            int slot = (int) codes[row] & (known.length - 1);
+            if (known[slot] != strings[row] || strings[row] == null) {
+                return i;
+            }
+            ids[i + shift] = knownIds[slot];
+        }
+        return to;
     }
 
     /** Whether a row's object, which is not null, is remembered. With codes, the object is not touched. */

@@ -149,30 +149,18 @@ final class ChunkStatistics {
 
     /** The structure ColumnIndex, or no bytes if the chunk has none. */
     byte[] columnIndex(PhysicalType physical) {
-        for (Page page : pages) {
-            if (page.min.length + page.max.length >= MAX_BOUNDS_BYTES) {
-                return NO_BOUND;
-            }
-        }
-        if (nans > 0) {
+        if (nans > 0 || pages.stream().anyMatch(page -> page.min.length + page.max.length >= MAX_BOUNDS_BYTES)) {
             return NO_BOUND;
         }
+        // With loops of its own, this method would keep the JIT compiler busy for a third of a second.
         ThriftOutput out = new ThriftOutput().list(1, ThriftOutput.BOOL, pages.size());
-        for (Page page : pages) {
-            out.bool(ThriftOutput.ELEMENT, page.onlyNulls);
-        }
+        pages.forEach(page -> out.bool(ThriftOutput.ELEMENT, page.onlyNulls));
         out.list(2, ThriftOutput.BINARY, pages.size());
-        for (Page page : pages) {
-            out.binary(ThriftOutput.ELEMENT, page.min);
-        }
+        pages.forEach(page -> out.binary(ThriftOutput.ELEMENT, page.min));
         out.list(3, ThriftOutput.BINARY, pages.size());
-        for (Page page : pages) {
-            out.binary(ThriftOutput.ELEMENT, page.max);
-        }
+        pages.forEach(page -> out.binary(ThriftOutput.ELEMENT, page.max));
         out.i32(4, boundaryOrder()).list(5, ThriftOutput.I64, pages.size());
-        for (Page page : pages) {
-            out.i64(ThriftOutput.ELEMENT, page.nulls);
-        }
+        pages.forEach(page -> out.i64(ThriftOutput.ELEMENT, page.nulls));
         if (physical.isFloating()) { // without counts, a reader must expect NaN on each page
             out.list(8, ThriftOutput.I64, pages.size());
             pages.forEach(page -> out.i64(ThriftOutput.ELEMENT, 0));

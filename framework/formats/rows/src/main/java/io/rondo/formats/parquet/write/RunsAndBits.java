@@ -8,7 +8,10 @@ import java.nio.ByteOrder;
 /** Parquet's hybrid of runs and bit-packing, for levels and for the numbers of a dictionary's entries. */
 final class RunsAndBits {
     static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
+    /** Up to this width, half a group lies within a word, at whichever bit of a byte it begins. */
+    private static final int MAX_NARROW = 16;
     /** Values are packed in groups of this many. */
     private static final int GROUP = 8;
     /** This many groups have a header of one byte. */
@@ -65,12 +68,14 @@ final class RunsAndBits {
     /** Packs values, the first into the lowest bits, and fills the last group with zeros. */
     static void pack(int[] values, int from, int to, int width, ByteOutput out) {
         int length = (to - from + GROUP - 1) / GROUP * width;
-        out.ensure(length);
+        out.ensure(length + Long.BYTES);
         byte[] bytes = out.bytes;
-        int at = out.position;
+        int groups = width <= MAX_NARROW ? (to - from) / GROUP : 0;
+        packNarrow(values, from, groups, width, bytes, out.position);
+        int at = out.position + groups * width;
         long pending = 0;
         int bits = 0;
-        for (int i = from; i < to; i++) {
+        for (int i = from + groups * GROUP; i < to; i++) {
             pending |= (long) values[i] << bits;
             bits += width;
             if (bits >= Integer.SIZE) {
@@ -84,5 +89,26 @@ final class RunsAndBits {
         for (; at < out.position; pending >>>= Byte.SIZE) {
             bytes[at++] = (byte) pending;
         }
+    }
+
+    /** Writes each half of a group as a word, whose excess the next overwrites. An odd width makes them share a byte. */
+    private static void packNarrow(int[] values, int from, int groups, int width, byte[] bytes, int start) {
+        int halfBytes = width / 2;
+        int halfBits = width % 2 * 4;
+        long shared = (1L << halfBits) - 1;
+        for (int i = from, at = start, end = from + groups * GROUP; i < end; i += GROUP, at += width) {
+            long low = half(values, i, width);
+            LONGS.set(bytes, at, low);
+            LONGS.set(
+                    bytes,
+                    at + halfBytes,
+                    half(values, i + GROUP / 2, width) << halfBits | low >>> Byte.SIZE * halfBytes & shared);
+        }
+    }
+
+    private static long half(int[] values, int at, int width) {
+        return values[at]
+                | (long) values[at + 1] << width
+                | (values[at + 2] | (long) values[at + 3] << width) << 2 * width;
     }
 }
