@@ -18,6 +18,14 @@ public final class Utf8 {
 
     private static final int MAX_BULK = 1 << 20;
 
+    private static final int[] POWERS_OF_31 = new int[Long.BYTES + 1];
+
+    static {
+        for (int i = 0, power = 1; i < POWERS_OF_31.length; i++, power *= 31) {
+            POWERS_OF_31[i] = power;
+        }
+    }
+
     private Utf8() {}
 
     public static String decode(byte[] bytes, int offset, int length) {
@@ -30,6 +38,30 @@ public final class Utf8 {
     @SuppressWarnings("deprecation") // this constructor is exact for ASCII, and small enough to be inlined
     public static String decodeAscii(byte[] bytes, int offset, int length) {
         return new String(bytes, 0, offset, length);
+    }
+
+    /** That of the decoded string, which it makes only if the bytes are not ASCII. */
+    public static int hashCode(byte[] bytes, int offset, int length) {
+        int end = offset + length;
+        int hash = 0;
+        long signs = 0;
+        int at = offset;
+        for (; at + Long.BYTES <= end; at += Long.BYTES) {
+            signs |= ByteScan.word(bytes, at);
+            hash = hash * POWERS_OF_31[Long.BYTES] + hashCode(ByteScan.word(bytes, at));
+        }
+        long rest = ByteScan.partialWord(bytes, at, end - at);
+        hash = hash * POWERS_OF_31[end - at] + hashCode(rest << (Long.SIZE - Byte.SIZE * (end - at)));
+        return ((signs | rest) & 0x8080808080808080L) == 0
+                ? hash
+                : decodeAny(bytes, offset, length).hashCode();
+    }
+
+    /** That of eight characters of ASCII, the first in the lowest byte. Neighbours are joined in three steps. */
+    private static int hashCode(long word) {
+        long pairs = (word & 0x00FF00FF00FF00FFL) * 31 + (word >>> Byte.SIZE & 0x00FF00FF00FF00FFL);
+        long halves = (pairs & 0x0000FFFF0000FFFFL) * (31 * 31) + (pairs >>> Short.SIZE & 0x0000FFFF0000FFFFL);
+        return (int) halves * (31 * 31 * 31 * 31) + (int) (halves >>> Integer.SIZE);
     }
 
     private static String decodeAny(byte[] bytes, int offset, int length) {

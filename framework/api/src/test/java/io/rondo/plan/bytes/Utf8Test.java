@@ -7,9 +7,24 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class Utf8Test {
+    @Test
+    void bytesHaveTheHashCodeOfTheirString() {
+        Random random = new Random(1);
+        for (int round = 0; round < 5000; round++) {
+            byte[] bytes = new byte[random.nextInt(40)];
+            for (int i = 0; i < bytes.length; i++) {
+                bytes[i] = (byte) (round % 5 == 0 ? 127 : random.nextInt(random.nextInt(30) == 0 ? 256 : 128));
+            }
+            int offset = random.nextInt(bytes.length / 4 + 1);
+            int length = random.nextInt(bytes.length - offset + 1);
+            assertEquals(Utf8.decode(bytes, offset, length).hashCode(), Utf8.hashCode(bytes, offset, length));
+        }
+    }
+
     @Test
     void aLongTextIsEncodedLikeItsShortPieces() {
         List<String> pieces = List.of("plain", "?", "é", "語", "😀", "\uDC80", "\uD800.", "\uFFFD");

@@ -4,6 +4,7 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.shuffle.TableHash;
+import io.rondo.plan.bytes.Utf8;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -94,7 +95,10 @@ public final class KeyHashes {
         for (int i = 0; i < count; i++) {
             hashes[i] = thorough
                     ? mix(withParts(hashes[i], Compact.getString(texts, rows[i])))
-                    : mix(hashes[i] + (texts.isNull(rows[i]) ? NULL : TextKeys.hashCode(texts, rows[i])));
+                    : mix(hashes[i]
+                            + (texts.isNull(rows[i])
+                                    ? NULL
+                                    : Utf8.hashCode(texts.packed.bytes, texts.start(rows[i]), texts.length(rows[i]))));
         }
     }
 

@@ -27,19 +27,6 @@ public final class TextKeys {
         return keys;
     }
 
-    /** That of the string of a compact text, which is not null. */
-    static int hashCode(Column texts, int row) {
-        byte[] bytes = texts.packed.bytes;
-        int end = texts.start(row) + texts.length(row);
-        int hash = 0;
-        int signs = 0;
-        for (int at = texts.start(row); at < end; at++) {
-            hash = 31 * hash + bytes[at];
-            signs |= bytes[at];
-        }
-        return signs >= 0 ? hash : Compact.getString(texts, row).hashCode();
-    }
-
     /** Whether a compact text equals a text in either form. */
     static boolean equal(Column texts, int row, Column other, int otherRow) {
         if (texts.isNull(row) || other.isNull(otherRow)) {
