@@ -174,7 +174,8 @@ public enum Compact {
         return true;
     }
 
-    private static long append(String text, ByteOutput out) {
+    /** Encodes a text, and returns its span. */
+    public static long append(String text, ByteOutput out) {
         int start = out.position;
         Utf8.encode(text, out);
         return Column.span(start, out.position);

@@ -83,8 +83,8 @@ final class BucketJoin extends ChunkReceiver {
     }
 
     private Batch decodeLeft(ByteView chunk) {
-        left.clear();
-        left.add(chunk);
+        host.progress();
+        left.chunks.decodeAlone(chunk, left.rows);
         return origins.batch(left.rows.columns(), left.rows.size());
     }
 

@@ -39,7 +39,6 @@ final class FoldReceiver extends ChunkReceiver {
         super(host);
         this.keys = fold.keys();
         this.table = GroupTable.ofStates(keys, fold.values(), fold.columnar());
-
         this.maxBytes = maxBytes;
         this.spills = spills;
         this.next = next;
@@ -80,8 +79,7 @@ final class FoldReceiver extends ChunkReceiver {
 
         void add(ByteView chunk) throws Exception {
             host.progress();
-            decoded.clear();
-            chunks.decode(chunk, decoded);
+            chunks.decodeAlone(chunk, decoded);
             Batch batch = origins.batch(decoded.columns(), decoded.size());
             table.group(batch.keysInAnyForm(keys), batch.rows(), batch.count(), true);
             Column[] states = Arrays.copyOfRange(decoded.columns(), keys.width(), decoded.columns().length);

@@ -13,11 +13,8 @@ import java.util.Optional;
 
 /** Sends one side of a join in chunks, with only the columns that the join and later steps need. */
 final class JoinSender implements BatchOperator {
-
     private final Layout layout;
-
     private final BatchHost host;
-
     private final ChunkEmitter out;
     private final boolean onlyKeys;
     private final Optional<KeyFilter> filter;
@@ -38,9 +35,7 @@ final class JoinSender implements BatchOperator {
             Shuffle shuffle,
             Emitter<Object, Object> out) {
         this.layout = layout;
-
         this.host = host;
-
         this.out = new ChunkEmitter(layout.keys(), Schema.of(layout), shuffle, out);
         this.onlyKeys = onlyKeys;
         this.filter = filter;

@@ -39,15 +39,6 @@ public final class Chunks {
     private static final int NULLABLE = 2;
     private static final int COMPACT = 3;
 
-    /** A string begins with a slot to repeat, with this number more than a slot to keep it in, or with NOT_KEPT. */
-    private static final int SLOTS = 64;
-
-    private static final int NOT_KEPT = 2 * SLOTS;
-    private static final int SHORT_STRING = 32;
-
-    /** This many short strings are kept to be shared between the rows of all chunks. */
-    private static final int KEPT_STRINGS = 1 << 10;
-
     private final Schema schema;
 
     private final ByteOutput single = new ByteOutput(256);
@@ -56,19 +47,17 @@ public final class Chunks {
     /** A column of a chunk on its way from objects or into a buffer. */
     private final Map<Compact, Column> passing = new EnumMap<>(Compact.class);
 
-    private final Map<Integer, Column> packedTexts = new HashMap<>();
+    private final Map<Integer, PackedTexts> packedTexts = new HashMap<>();
     private final Column decoded = Column.ofObjects(Column.BATCH_ROWS);
     private final ByteOutput texts = new ByteOutput(256);
     private final ByteInput in = new ByteInput();
     private final long[] numbers = new long[Column.BATCH_ROWS];
     private final long[] spans = new long[Column.BATCH_ROWS];
-    private final String[] strings = new String[SLOTS];
+    private final String[] sampled = new String[ChunkStrings.SLOTS];
     private final DateNumbers dates = new DateNumbers();
-    private String[] shared;
+    private ChunkStrings writtenStrings;
+    private ChunkStrings readStrings;
     private long objectBytes;
-    /** The sum of the lengths that were read ahead. Without it, the compiler would not read them. */
-    @SuppressWarnings("unused")
-    private int touched;
 
     public Chunks(Schema schema) {
         this.schema = schema;
@@ -144,24 +133,53 @@ public final class Chunks {
                     && schema.compact(i) == Compact.TEXT
                     && !schema.isKey(i)
                     && !mostlyRepeat(batch[i].objects, rows, 0, count)) {
-                Column texts =
-                        packedTexts.computeIfAbsent(i, first -> Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS));
-                texts.packed.position = 0;
-                Compact.TEXT.convert(batch[i].objects, rows, 0, count, rows, texts);
-                batch[i] = texts;
+                batch[i] = packedTexts
+                        .computeIfAbsent(i, first -> new PackedTexts())
+                        .of(batch[i], rows, count);
             }
+        }
+    }
+
+    /** The strings of one column as bytes. One that has a {@linkplain Column#codes code} is encoded only once. */
+    private static final class PackedTexts {
+        private static final int CODES = 1 << 10;
+        private static final int MAX_BYTES = 64 << 10;
+
+        private final Column texts = Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS);
+        private final Object[] strings = new Object[CODES];
+        private final long[] spans = new long[CODES];
+
+        Column of(Column given, int[] rows, int count) {
+            if (given.codes == null || texts.packed.position > MAX_BYTES) {
+                texts.packed.position = 0;
+                Arrays.fill(strings, null);
+            }
+            for (int i = 0; i < count; i++) {
+                int row = rows[i];
+                int code = given.codes == null ? 0 : (int) given.codes[row] & (CODES - 1);
+                if (given.objects[row] == null) {
+                    texts.setNull(row);
+                    continue;
+                } else if (strings[code] != given.objects[row]) {
+                    strings[code] = given.objects[row];
+                    spans[code] = Compact.append((String) given.objects[row], texts.packed);
+                }
+                texts.setNumber(row, spans[code]);
+            }
+            return texts;
         }
     }
 
     /** Whether the first strings have few different values. Such a column stays objects, which its rows share. */
     private boolean mostlyRepeat(Object[] objects, int[] rows, int from, int count) {
-        Arrays.fill(strings, null);
-        int sample = Math.min(count, SLOTS / 2);
+        Arrays.fill(sampled, null);
+        int sample = Math.min(count, sampled.length / 2);
         int repeated = 0;
         for (int i = 0; i < sample; i++) {
-            if (objects[rows[from + i]] instanceof String text && text.length() <= SHORT_STRING) {
-                repeated += text.equals(strings[slotOf(text)]) ? 1 : 0;
-                strings[slotOf(text)] = text;
+            if (objects[rows[from + i]] instanceof String text && text.length() <= ChunkStrings.SHORT) {
+                int slot = (int) KeyHashes.mix(text.hashCode()) & (sampled.length - 1);
+                repeated += text.equals(sampled[slot]) ? 1 : 0;
+                sampled[slot] = text;
             }
         }
         return repeated > sample / 4;
@@ -240,7 +258,8 @@ public final class Chunks {
             }
             pack(count);
         } else if (schema.type(column) == String.class) {
-            writeStrings(objects, rows, from, count, schema.codec(column));
+            writtenStrings = writtenStrings != null ? writtenStrings : new ChunkStrings(schema.codec(column));
+            objectBytes += writtenStrings.write(objects, rows, from, count, out);
         } else {
             int before = out.position;
             Delimited<Object> codec = schema.codec(column);
@@ -249,42 +268,6 @@ public final class Chunks {
             }
             objectBytes += schema.type(column).isEnum() ? 0 : Schema.weighEncoded(count, out.position - before);
         }
-    }
-
-    /** Strings are no longer kept to be repeated if hardly any of the first ones was. */
-    private void writeStrings(Object[] objects, int[] rows, int from, int count, Delimited<Object> codec) {
-        Arrays.fill(strings, null);
-        int lengths = 0;
-        for (int i = 0; i < count; i++) { // a loop of its own, in which cache misses overlap
-            lengths += objects[rows[from + i]] instanceof String text ? text.length() : 0;
-        }
-        touched += lengths;
-        int repeated = 0;
-        for (int i = 0; i < count; i++) {
-            boolean keeps = i < SLOTS || repeated >= SLOTS / 16;
-            repeated += writeString((String) objects[rows[from + i]], keeps, codec) ? 1 : 0;
-        }
-    }
-
-    private static int slotOf(String text) {
-        return (int) KeyHashes.mix(text.hashCode()) & (SLOTS - 1);
-    }
-
-    /** Returns whether it is a repetition. */
-    private boolean writeString(String text, boolean keeps, Delimited<Object> codec) {
-        boolean isShort = keeps && text != null && text.length() <= SHORT_STRING;
-        int slot = isShort ? slotOf(text) : 0;
-        if (isShort && text.equals(strings[slot])) {
-            out.writeByte(slot);
-            return true;
-        }
-        objectBytes += Schema.weigh(text);
-        out.writeByte(isShort ? SLOTS + slot : NOT_KEPT);
-        codec.write(text, out);
-        if (isShort) {
-            strings[slot] = text;
-        }
-        return false;
     }
 
     /** Estimates the memory of the objects that all chunks so far will be decoded into. */
@@ -311,6 +294,13 @@ public final class Chunks {
     public void decode(ByteView chunk, ColumnBuffer target) {
         decode(chunk, target, target.extend(rowsOf(chunk)), true);
         target.settle();
+    }
+
+    /** The same, in place of the target's rows. Their texts stay in the chunk, so nothing may be appended to them. */
+    public void decodeAlone(ByteView chunk, ColumnBuffer target) {
+        target.clear();
+        target.borrows = true;
+        decode(chunk, target);
     }
 
     /** The same, into rows that the target has already. No column becomes compact. */
@@ -401,49 +391,18 @@ public final class Chunks {
 
     private void readObjects(int column, Object[] objects, int at, int count) {
         if (schema.type(column) == LocalDate.class) {
-
             unpack(numbers, 0, count);
             for (int i = 0; i < count; i++) {
                 objects[at + i] = dates.date(numbers[i]);
             }
         } else if (schema.type(column) == String.class) {
-            Delimited<Object> codec = schema.codec(column);
-            for (int i = 0; i < count; i++) {
-                objects[at + i] = readString(codec);
-            }
+            readStrings = readStrings != null ? readStrings : new ChunkStrings(schema.codec(column));
+            readStrings.read(in, objects, at, count);
         } else {
             Delimited<Object> codec = schema.codec(column);
             for (int i = 0; i < count; i++) {
                 objects[at + i] = codec.read(in);
             }
         }
-    }
-
-    private String readString(Delimited<Object> codec) {
-        int first = in.bytes[in.position++] & 0xFF;
-        if (first < SLOTS) {
-            return strings[first];
-        }
-        String text = (String) codec.read(in);
-        if (first < NOT_KEPT) {
-            text = share(text);
-            strings[first - SLOTS] = text;
-        }
-        return text;
-    }
-
-    /** A column with few values then has few objects, which stay in the processor's cache and are equal at a glance. */
-    private String share(String text) {
-        shared = shared == null ? new String[KEPT_STRINGS] : shared;
-        int first = (int) KeyHashes.mix(text.hashCode()) & (KEPT_STRINGS - 2);
-        for (int slot = first; slot < first + 2; slot++) { // two slots, so that two values do not evict each other
-            String kept = shared[slot];
-            if (kept != null && kept.hashCode() == text.hashCode() && kept.equals(text)) {
-                return kept;
-            }
-        }
-        shared[first + 1] = shared[first];
-        shared[first] = text;
-        return text;
     }
 }

@@ -30,6 +30,9 @@ public final class ColumnBuffer {
     /** By column: the length of its text at which {@link #set} next drops the bytes of replaced rows. */
     private int[] repackAt;
 
+    /** Until it is cleared, it then takes rows only once, and leaves their texts in the bytes of their source. */
+    boolean borrows;
+
     public ColumnBuffer(int width, int capacity) {
         this.columns = new Column[width];
         this.capacity = capacity;
@@ -106,20 +109,21 @@ public final class ColumnBuffer {
     void append(int index, Column given, int[] rows, int count, int at) {
         Column source = adapted(index, given, rows, count);
         Column target = columns[index];
-        if (source.numbers == null) {
-            gather(source.objects, rows, count, target.objects, at);
-            return;
-        }
-        gather(source.numbers, rows, count, target.numbers, at);
-        gatherNulls(source.nulls, rows, count, target, at);
-        if (target.compact == Compact.TEXT) {
+        gather(source, rows, count, target, at);
+        if (borrows) {
+            target.packed = source.packed;
+        } else if (target.compact == Compact.TEXT) {
             adoptText(source.packed.bytes, target, at, at + count);
         }
     }
 
     /** The same for the first rows of a compact column. Its texts follow each other, so they are copied in one piece. */
     void appendAdjacent(int index, Column given, int count, int at) {
-        if (given.compact != Compact.TEXT || count == 0 || columns[index] == null || columns[index].compact == null) {
+        if (borrows
+                || given.compact != Compact.TEXT
+                || count == 0
+                || columns[index] == null
+                || columns[index].compact == null) {
             append(index, given, Column.ALL_ROWS, count, at);
             return;
         }
@@ -231,7 +235,7 @@ public final class ColumnBuffer {
     /** Copies the bytes that a range of spans names into the column's own, and points the spans there. */
     private static void adoptText(byte[] bytes, Column column, int from, int to) {
         for (int row = from; column.nulls != null && row < to; row++) {
-            column.numbers[row] = column.nulls[row] ? 0 : column.numbers[row];
+            column.numbers[row] &= (column.nulls[row] ? 1 : 0) - 1;
         }
         Texts.copy(bytes, column.numbers, from, to, column.packed);
     }
@@ -259,7 +263,7 @@ public final class ColumnBuffer {
     private static void adoptText(byte[] bytes, Column column, int[] places, int count) {
         long[] spans = new long[count];
         for (int i = 0; i < count; i++) {
-            spans[i] = column.isNull(places[i]) ? 0 : column.numbers[places[i]];
+            spans[i] = column.numbers[places[i]] & (column.nulls != null && column.nulls[places[i]] ? 1 : 0) - 1;
         }
         Texts.copy(bytes, spans, 0, count, column.packed);
         for (int i = 0; i < count; i++) {
@@ -284,27 +288,37 @@ public final class ColumnBuffer {
         }
     }
 
-    /** Replaces its rows by a range of the source's, and returns its columns. */
-    Column[] copyOf(Column[] source, int from, int count) {
+    /** Replaces its rows by up to a batch of the source's, whose texts it borrows. Returns its columns. */
+    Column[] borrow(Column[] source, int[] rows, int count) {
         clear();
+        borrows = true;
+        append(source, rows, count);
+        return columns;
+    }
+
+    /** The same for a range of rows. */
+    Column[] borrow(Column[] source, int from, int count) {
         range = range.length < count ? new int[count] : range;
         for (int i = 0; i < count; i++) {
             range[i] = from + i;
         }
-        append(source, range, count);
-        return columns;
+        return borrow(source, range, count);
     }
 
-    private static void gather(long[] source, int[] rows, int count, long[] target, int at) {
-        for (int i = 0; i < count; i++) {
-            target[at + i] = source[rows[i]];
+    private static void gather(Column source, int[] rows, int count, Column target, int at) {
+        if (Arrays.equals(rows, 0, count, Column.ALL_ROWS, 0, Math.min(count, Column.BATCH_ROWS))) {
+            Object from = source.numbers == null ? source.objects : source.numbers;
+            System.arraycopy(from, 0, source.numbers == null ? target.objects : target.numbers, at, count);
+        } else if (source.numbers == null) {
+            for (int i = 0; i < count; i++) {
+                target.objects[at + i] = source.objects[rows[i]];
+            }
+        } else {
+            for (int i = 0; i < count; i++) {
+                target.numbers[at + i] = source.numbers[rows[i]];
+            }
         }
-    }
-
-    private static void gather(Object[] source, int[] rows, int count, Object[] target, int at) {
-        for (int i = 0; i < count; i++) {
-            target[at + i] = source[rows[i]];
-        }
+        gatherNulls(source.nulls, rows, count, target, at);
     }
 
     private static void gatherNulls(boolean[] source, int[] rows, int count, Column target, int at) {
@@ -328,9 +342,11 @@ public final class ColumnBuffer {
             if (column != null && column.objects != null) {
                 Arrays.fill(column.objects, 0, size, null);
             } else if (column != null && column.packed != null) {
+                column.packed = borrows ? new ByteOutput(0) : column.packed;
                 column.packed.position = 0;
             }
         }
+        borrows = false;
         size = 0;
         settled = false;
         repackAt = null;

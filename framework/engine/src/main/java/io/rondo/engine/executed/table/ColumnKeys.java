@@ -74,7 +74,7 @@ final class ColumnKeys implements KeyTable {
 
     @Override
     public Column[] range(int from, int count) {
-        return range.copyOf(keys.columns, from, count);
+        return range.borrow(keys.columns, from, count);
     }
 
     @Override

@@ -100,7 +100,7 @@ public final class FoldTable extends GroupTable {
     public Column[] range(int from, int count) {
         return Schema.concat(
                 keys.range(from, count),
-                withPrimitives(range.copyOf(ownColumns(), from, count).clone(), from, count));
+                withPrimitives(range.borrow(ownColumns(), from, count).clone(), from, count));
     }
 
     /** The columns of all states, with null for the primitives. */

@@ -151,22 +151,28 @@ public final class Schema {
 
     private long weigh(int index, Column column, int from, int to) {
         long bytes = 0;
-        if (column.compact == null || column.nulls != null) {
+        if (column.compact == Compact.TEXT) {
+            for (int row = from; row < to; row++) {
+                bytes += weighText(column, row);
+            }
+        } else if (column.compact == null) {
             for (int row = from; row < to; row++) {
                 bytes += weigh(index, column, row);
             }
-        } else if (column.compact == Compact.TEXT) {
-            for (int row = from; row < to; row++) {
-                bytes += weighText(column.length(row));
-            }
         } else {
-            bytes = (long) (OBJECT + ARRAY) * (to - from);
+            int nulls = 0;
+            for (int row = from; column.nulls != null && row < to; row++) {
+                nulls += column.nulls[row] ? 1 : 0;
+            }
+            bytes = (long) (OBJECT + ARRAY) * (to - from - nulls);
         }
         return bytes;
     }
 
-    private static long weighText(int length) {
-        return (long) length + Math.max(OBJECT, length);
+    /** Without a branch for a null, which could not be predicted. */
+    private static long weighText(Column texts, int row) {
+        int isNull = texts.nulls != null && texts.nulls[row] ? 1 : 0;
+        return (long) texts.length(row) + Math.max(OBJECT, texts.length(row)) & isNull - 1;
     }
 
     /** The part of a row's weight that its strings take besides their characters. */
@@ -194,10 +200,8 @@ public final class Schema {
     private long weigh(int index, Column column, int row) {
         if (column.compact == null) {
             return weigh(index, column.objects[row]);
-        } else if (column.isNull(row)) {
-            return 0;
         }
-        return column.compact == Compact.TEXT ? weighText(column.length(row)) : OBJECT + ARRAY;
+        return column.compact == Compact.TEXT ? weighText(column, row) : column.isNull(row) ? 0 : OBJECT + ARRAY;
     }
 
     private long weigh(int column, Object value) {

@@ -208,7 +208,6 @@ final class TopTable extends GroupTable {
             for (int place = group * perGroup; place < (group + 1) * perGroup && places[place] != FREE; place++) {
                 if (places[place] < 0) {
                     winners[count] = ~places[place];
-
                     places[place] = lost > 0 ? losers[--lost] : kept.extend(1);
                     groupOfRow[places[place]] = group;
                     targets[count++] = places[place];
@@ -247,8 +246,11 @@ final class TopTable extends GroupTable {
         }
         keysOfRows.clear();
         keysOfRows.append(allKeys, theirGroups, count);
-        range.clear();
-        range.append(kept.columns, rowsInOrder, count);
+        for (Column column : range.borrow(kept.columns, rowsInOrder, count)) {
+            if (column != null && column.packed != null) {
+                Texts.readAhead(column, Column.ALL_ROWS, count);
+            }
+        }
         return Schema.concat(keysOfRows.columns, range.columns);
     }
 
