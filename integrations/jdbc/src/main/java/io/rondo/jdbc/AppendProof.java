@@ -119,7 +119,7 @@ final class AppendProof {
         if (!server.holds("EXISTS (SELECT FROM " + load.table() + ")")) {
             return false;
         }
-        server.run("ANALYZE " + load.stagingName());
+        server.run("ANALYZE " + server.staging(load.stagingName()));
         String same = Load.each(key, column -> "rondo_old." + column + " = rondo_new." + column, " AND ");
         return server.number(
                         "SELECT count(*) FROM " + load.source() + " JOIN " + load.table() + " AS rondo_old ON " + same)

@@ -14,12 +14,20 @@ final class CommentMarker extends Marker {
     private static final String NOW = "extract(epoch FROM now())::bigint";
 
     private final PostgresServer server;
+    private final List<String> targets;
+
+    /** The SQL that names it. */
     private final String view;
 
-    CommentMarker(PostgresServer server, String id, String job) {
+    CommentMarker(PostgresServer server, List<String> targets, String id, String job) throws SQLException {
         super(id, job);
         this.server = server;
-        this.view = id + "_commit";
+        this.targets = targets;
+        List<List<String>> found = server.rows("SELECT oid::regclass FROM pg_class WHERE relname = '" + id
+                + "_commit' AND " + server.schemas.isAtHand(targets) + " ORDER BY pg_table_is_visible(oid) DESC");
+        this.view = found.isEmpty()
+                ? server.schemas.inHome(id + "_commit", targets)
+                : found.get(0).get(0);
     }
 
     @Override
@@ -27,7 +35,7 @@ final class CommentMarker extends Marker {
 
     @Override
     void lock() throws SQLException {
-        server.run("SELECT pg_advisory_xact_lock(" + Branch.FORMAT + ", hashtext('" + view + "'))");
+        server.run("SELECT pg_advisory_xact_lock(" + Branch.FORMAT + ", hashtext('" + id + "_commit'))");
         if (get(Field.STATE) == null) {
             server.run("CREATE OR REPLACE VIEW " + view
                     + " AS SELECT 0 AS state, 0 AS latest_call, 0 AS receipts, 0 AS ended WHERE false");
@@ -39,11 +47,9 @@ final class CommentMarker extends Marker {
 
     @Override
     String get(Field field) throws SQLException {
-        List<String> values = server.session.texts(
-                "SELECT col_description(oid, ?) FROM pg_class WHERE relname = ? AND pg_table_is_visible(oid)",
-                field.ordinal() + 1,
-                view);
-        return values.isEmpty() ? null : values.get(0);
+        return server.session
+                .texts("SELECT col_description(to_regclass(?), ?)", view, field.ordinal() + 1)
+                .get(0);
     }
 
     private String statement(Field field, String value) {
@@ -76,7 +82,7 @@ final class CommentMarker extends Marker {
     void removeOld() throws SQLException {
         List<List<String>> views = server.rows("SELECT oid::regclass, col_description(oid, "
                 + (Field.ENDED.ordinal() + 1) + "), " + NOW + " FROM pg_class WHERE relkind = 'v'"
-                + " AND relname ~ '^rondo_[0-9a-f]{32}_commit$' AND pg_table_is_visible(oid)"
+                + " AND relname ~ '^rondo_[0-9a-f]{32}_commit$' AND " + server.schemas.isAtHand(targets)
                 + " AND pg_has_role(relowner, 'USAGE')");
         for (List<String> old : views) {
             if (old.get(1) != null && Long.parseLong(old.get(1)) < Long.parseLong(old.get(2)) - WEEK_SECONDS) {
@@ -93,26 +99,26 @@ final class CommentMarker extends Marker {
     /** Only its owner can drop a view. */
     @Override
     void remove() throws SQLException {
-        if (server.holds("EXISTS (SELECT FROM pg_class WHERE oid = to_regclass('" + view
-                + "') AND pg_has_role(relowner, 'USAGE'))")) {
+        if (server.holds("EXISTS (SELECT FROM pg_class WHERE oid = to_regclass(" + PostgresServer.literal(view)
+                + ") AND pg_has_role(relowner, 'USAGE'))")) {
             server.run("DROP VIEW IF EXISTS " + view);
         }
     }
 
     /** As {@link TableMarker#jobs}. */
-    static List<String> jobs(PostgresServer server, String prefix) throws SQLException {
+    static List<String> jobs(PostgresServer server, List<String> targets, String prefix) throws SQLException {
         return server.session.texts(
-                "SELECT substr(description, ?) FROM pg_description WHERE classoid = 'pg_class'::regclass"
-                        + " AND objsubid = 0 AND description LIKE ? AND pg_table_is_visible(objoid)",
+                "SELECT substr(description, ?) FROM pg_description JOIN pg_class ON oid = objoid WHERE classoid = 'pg_class'::regclass"
+                        + " AND objsubid = 0 AND description LIKE ? AND " + server.schemas.isAtHand(targets),
                 OF_JOB.length() + 1,
                 OF_JOB + prefix + "%");
     }
 
     /** As {@link TableMarker#unended}. */
-    static List<List<String>> unended(PostgresServer server) throws SQLException {
+    static List<List<String>> unended(PostgresServer server, List<String> targets) throws SQLException {
         return server.rows("SELECT replace(relname, '_commit', ''), substr(obj_description(oid, 'pg_class'), "
                 + (OF_JOB.length() + 1)
-                + ") FROM pg_class WHERE relkind = 'v' AND pg_table_is_visible(oid)"
+                + ") FROM pg_class WHERE relkind = 'v' AND " + server.schemas.isAtHand(targets)
                 + " AND obj_description(oid, 'pg_class') LIKE '" + OF_JOB + "%' AND col_description(oid, "
                 + (Field.ENDED.ordinal() + 1)
                 + ") IS NULL AND col_description(oid, " + (Field.STATE.ordinal() + 1) + ") <> '" + NOTE + "'");

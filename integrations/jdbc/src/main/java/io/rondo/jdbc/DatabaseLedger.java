@@ -1,9 +1,11 @@
 package io.rondo.jdbc;
 
 import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.io.PendingTables;
 import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.engine.planned.io.ServerLedger;
+import io.rondo.engine.planned.io.TrackedSink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Driver;
@@ -11,18 +13,28 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A ledger whose entries are {@link Marker}s. Each call has a connection of its own, unless the ledger holds a lock. Calls
- * wait out a restart of the server.
+ * wait out a restart of the server. After a failover, old connections may stay silent for a quarter of an hour. So a reply that misses
+ * its deadline drops the connection, and the call is repeated on a new one.
  */
 final class DatabaseLedger implements ServerLedger {
     private static final int SQLITE_CANNOT_OPEN = 14;
-    private static final int PING_SECONDS = 10;
+
+    /** For each reply. It doubles with each repetition of a call, so that a slow server still gets through. */
+    private static final int DEADLINE_SECONDS = 10;
+
+    private static final int MAX_DEADLINE_SECONDS = 160;
 
     /** Begins each stored value, since PostgreSQL takes an empty comment for none. */
     private static final String PRESENT = "=";
@@ -38,6 +50,9 @@ final class DatabaseLedger implements ServerLedger {
 
     /** The connection that has the lock, or null. Guarded by this object's monitor. */
     private Slot held;
+
+    /** By the tables' names in SQL; empty until they are needed. Guarded by this object's monitor. */
+    private Map<String, Spellings> spellings = Map.of();
 
     private interface Work<T> {
         T on(Server server) throws SQLException;
@@ -90,20 +105,47 @@ final class DatabaseLedger implements ServerLedger {
     }
 
     @Override
+    public synchronized Spellings spellingsOf(TrackedSink sink) throws IOException {
+        if (spellings.isEmpty()) {
+            spellings = call(this::spell);
+        }
+        return spellings.get(((TableSink<?>) sink).table());
+    }
+
+    /** Each table as the job names it, which is all that 0.6.0 seeks; with its schema; and without, if that means the same table. */
+    private Map<String, Spellings> spell(Server server) throws SQLException {
+        boolean qualified = server.qualifiesNames(tables);
+        Map<String, Spellings> all = new HashMap<>();
+        for (String table : tables) {
+            if (!SqlWords.isUsualName(table)) {
+                all.put(table, new Spellings(List.of(SqlWords.unquoted(table)), List.of(SqlWords.unquoted(table))));
+                continue;
+            }
+            QualifiedName name = server.resolve(table);
+            Set<String> names = new LinkedHashSet<>(List.of(SqlWords.unquoted(table), name.text()));
+            if (server.resolve(server.quoted(name.table())).equals(name)) {
+                names.add(name.table());
+            }
+            all.put(table, new Spellings(qualified ? List.of(name.text()) : List.copyOf(names), List.copyOf(names)));
+        }
+        return all;
+    }
+
+    @Override
     public List<String> keys(String prefix) throws IOException {
         return call(server -> {
             List<String> keys = new ArrayList<>();
             if (server instanceof PostgresServer postgres) {
-                keys.addAll(CommentMarker.jobs(postgres, prefix));
+                keys.addAll(CommentMarker.jobs(postgres, tables, prefix));
             }
-            keys.addAll(TableMarker.jobs(server, prefix));
+            keys.addAll(TableMarker.jobs(server, tables, prefix));
             return keys;
         });
     }
 
     @Override
     public Map<String, PendingTables> pendingCommits() throws IOException {
-        return call(server -> MarkedCommit.all(database, server));
+        return call(server -> MarkedCommit.all(database, server, tables));
     }
 
     @Override
@@ -130,8 +172,8 @@ final class DatabaseLedger implements ServerLedger {
         return call(server -> {
             Marker note = server.note(key, tables);
             note.createStore();
-            if (note instanceof TableMarker) { // a record that cannot be removed would stand for each later run
-                server.run("DELETE FROM " + TableMarker.TABLE + " WHERE 1 = 0");
+            if (note instanceof TableMarker row) { // a record that cannot be removed would stand for each later run
+                row.requireRemovable();
             }
             server.transaction(() -> {
                 Optional<String> present = valueIn(note.lockNote());
@@ -160,11 +202,12 @@ final class DatabaseLedger implements ServerLedger {
     @Override
     public synchronized boolean lock(String name) {
         try {
-            if (held != null && held.session().connection().isValid(PING_SECONDS)) {
+            if (held != null && held.session().connection().isValid(DEADLINE_SECONDS)) {
                 return true;
             }
             unlock();
-            held = SessionLocks.take(database, this::connect, name).orElse(null);
+            held = SessionLocks.take(database, () -> connect(DEADLINE_SECONDS), name)
+                    .orElse(null);
             return held != null;
         } catch (Exception e) {
             return false; // the heartbeat must do, and its write reports what is wrong
@@ -189,14 +232,18 @@ final class DatabaseLedger implements ServerLedger {
         return call(server -> SessionLocks.isReleased(server.session, name, since));
     }
 
-    private Session connect() throws Exception {
-        return database.connectOnce(driver, Map.of());
+    /** Only PostgreSQL's driver would wait for a login without end. */
+    private Session connect(int seconds) throws Exception {
+        Session session = database.connectOnce(driver, Map.of("loginTimeout", Integer.toString(seconds)));
+        return session.handTo(() -> session.withDeadline(seconds));
     }
 
     private synchronized <T> T call(Work<T> work) throws IOException {
         try {
-            return database.retrying(Outage::passes, () -> once(work));
-
+            AtomicInteger seconds = new AtomicInteger(DEADLINE_SECONDS);
+            return database.retrying(
+                    Outage::passes,
+                    () -> once(work, seconds.getAndUpdate(last -> Math.min(2 * last, MAX_DEADLINE_SECONDS))));
         } catch (Exception e) {
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
@@ -205,14 +252,21 @@ final class DatabaseLedger implements ServerLedger {
         }
     }
 
-    private <T> T once(Work<T> work) throws Exception {
-        try (Session own = held == null ? connect() : null;
-                Server server = Server.on(own == null ? held.session() : own, database.url(), "", "")) {
-            return work.on(server);
+    private <T> T once(Work<T> work, int seconds) throws Exception {
+        try (Session own = held == null ? connect(seconds) : null;
+                Server server =
+                        Server.on(own == null ? held.session().withDeadline(seconds) : own, database.url(), "", "")) {
+            try {
+                return work.on(server);
+            } catch (ConnectorRefusal e) {
+                Map<String, List<String>> rights = new LinkedHashMap<>();
+                tables.forEach(table -> rights.put(table, Grants.neededFor(WriteMode.append())));
+                throw server.withGrants(e, rights);
+            }
         } catch (SQLException e) {
-            if (held != null && !held.session().connection().isValid(PING_SECONDS)) {
+            if (held != null && !held.session().connection().isValid(DEADLINE_SECONDS)) {
                 unlock();
-                return once(work);
+                return once(work, seconds);
             }
             throw e;
         }

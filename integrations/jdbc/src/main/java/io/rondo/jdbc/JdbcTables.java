@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 
 /** @param schema empty for that of the connection */
 record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) implements Tables {
-    private static final Pattern OF_RONDO = Pattern.compile("rondo_(commits|[0-9a-f]{32}.*)");
+    private static final Pattern OF_RONDO = Pattern.compile("rondo_(commits(_[0-9a-f]{8})?|[0-9a-f]{32}.*)");
     private static final int SQLITE_CANNOT_OPEN = 14;
 
     /** Those of extensions belong to the server's installation, as pg_dump has it. */

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,8 +20,13 @@ record JdbcUrl(String text) {
 
     private static final Pattern BEFORE_HOST = Pattern.compile("(?s)^(jdbc:[\\w-]+:(?://)?).*@");
     private static final Pattern PASSWORD = Pattern.compile("(?<=[?&])((?:ssl)?password)=([^&]*)&?");
+    private static final Pattern OWN_SCHEMA = Pattern.compile("[?&]rondoSchema=([^&]*)");
 
     JdbcUrl {
+        if (Dialect.of(text) == Dialect.SQLITE && OWN_SCHEMA.matcher(text).find()) {
+            throw new IllegalPlan(
+                    "SQLite has no schemas, and stages rows in a file of their own. Leave rondoSchema out of the URL.");
+        }
         if (!text.matches("(?s)jdbc:[\\w-]+:.*")) {
             throw new IllegalPlan(
                     "The database's URL is no JDBC URL. Write it like jdbc:postgresql://host/name?user=ann.");
@@ -41,6 +47,18 @@ record JdbcUrl(String text) {
 
     boolean isPostgres() {
         return dialect() == Dialect.POSTGRES;
+    }
+
+    /** The schema that the parameter {@code rondoSchema} gives to Rondo's own tables. Drivers ignore that parameter. */
+    Optional<String> ownSchema() {
+        Matcher parameter = OWN_SCHEMA.matcher(text);
+        try {
+            return parameter.find()
+                    ? Optional.of(URLDecoder.decode(parameter.group(1), StandardCharsets.UTF_8))
+                    : Optional.empty();
+        } catch (IllegalArgumentException e) {
+            throw new IllegalPlan("The rondoSchema of the URL is not encoded. Write %25 for a percent sign.", e);
+        }
     }
 
     /** One identifier in this database's quotes. Some databases take a backslash within them for an escape. */

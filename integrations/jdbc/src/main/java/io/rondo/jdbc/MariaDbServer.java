@@ -27,6 +27,7 @@ final class MariaDbServer extends Server {
     private static final Pattern NAME = Pattern.compile("\\s*(?:" + PART + "\\s*\\.\\s*)?" + PART + "\\s*");
 
     private static final int NO_SUCH_SESSION = 1094;
+    private static final int DATABASE_DENIED = 1044;
     private static final int COMMAND_DENIED = 1142;
     private static final int WAIT_SECONDS = 30;
     private static final int POLL_MILLIS = 10;
@@ -64,6 +65,13 @@ final class MariaDbServer extends Server {
     @Override
     boolean isRefusal(SQLException e) {
         return REFUSALS.contains(e.getErrorCode());
+    }
+
+    @Override
+    List<String> grantsFor(SQLException failure, Map<String, List<String>> targets) throws SQLException {
+        return failure.getErrorCode() == COMMAND_DENIED || failure.getErrorCode() == DATABASE_DENIED
+                ? Grants.inMariaDb(this, url, targets)
+                : List.of();
     }
 
     /**
@@ -104,14 +112,19 @@ final class MariaDbServer extends Server {
 
     /** The parameters by which the catalog finds a table. */
     Object[] schemaAndName(String table) throws SQLException {
+        QualifiedName name = resolve(table);
+        return new Object[] {name.schema(), name.table()};
+    }
+
+    @Override
+    QualifiedName resolve(String table) throws SQLException {
         Matcher name = NAME.matcher(table);
         if (!name.matches()) {
             throw new IllegalPlan(table + " is not the name of a table. Pass it through Jdbc.quoted.");
         }
-        return new Object[] {
-            name.group(1) == null ? session.texts("SELECT DATABASE()").get(0) : SqlWords.name(name.group(1)),
-            SqlWords.name(name.group(2))
-        };
+        return new QualifiedName(
+                name.group(1) == null ? session.texts("SELECT DATABASE()").get(0) : SqlWords.name(name.group(1)),
+                SqlWords.name(name.group(2)));
     }
 
     @Override
@@ -220,22 +233,32 @@ final class MariaDbServer extends Server {
         }
     }
 
+    /** Markers stay in the URL's database, so that one dump has them together with their rows. */
     @Override
-    void createStaging(String staging, String declarations) throws SQLException {
-        run("CREATE TABLE IF NOT EXISTS " + staging + " (" + OWN_COLUMNS + ", " + declarations + ") ENGINE = InnoDB");
+    String staging(String name) throws SQLException {
+        return url.ownSchema().isEmpty() || exists(name)
+                ? name
+                : quoted(url.ownSchema().get()) + "." + name;
+    }
+
+    @Override
+    void createStaging(String name, String table, String declarations) throws SQLException {
+        run("CREATE TABLE IF NOT EXISTS " + staging(name) + " (" + OWN_COLUMNS + ", " + declarations
+                + ") ENGINE = InnoDB");
     }
 
     /** The outer join lets all columns be null. */
     @Override
-    void createStaging(String staging, String table, List<String> columns, Optional<String> mark) throws SQLException {
-        run("CREATE TABLE IF NOT EXISTS " + staging + " (" + OWN_COLUMNS
+    void createStaging(String name, String table, List<String> columns, Optional<String> mark) throws SQLException {
+        run("CREATE TABLE IF NOT EXISTS " + staging(name) + " (" + OWN_COLUMNS
                 + mark.map(", "::concat).orElse("") + ") ENGINE = InnoDB SELECT "
                 + Load.each(columns, column -> "rondo_old." + column, ", ") + " FROM (SELECT 1) AS rondo_new LEFT JOIN "
                 + table + " AS rondo_old ON 1 = 0 LIMIT 0");
     }
 
     @Override
-    boolean dropStaging(String staging) throws SQLException {
+    boolean dropStaging(String name) throws SQLException {
+        String staging = staging(name);
         try {
             run("DROP TABLE IF EXISTS " + staging);
         } catch (ConnectorRefusal e) {

@@ -64,16 +64,16 @@ record MarkedCommit(
     }
 
     /** As {@link DatabaseLedger#pendingCommits}. */
-    static Map<String, PendingTables> all(Database database, Server server) throws SQLException {
-        List<List<String>> markers = new ArrayList<>(TableMarker.unended(server));
+    static Map<String, PendingTables> all(Database database, Server server, List<String> targets) throws SQLException {
+        List<List<String>> markers = new ArrayList<>(TableMarker.unended(server, targets));
         if (server instanceof PostgresServer postgres) {
-            markers.addAll(CommentMarker.unended(postgres));
+            markers.addAll(CommentMarker.unended(postgres, targets));
         }
         Map<String, PendingTables> all = new TreeMap<>();
         for (List<String> row : markers) {
             if (row.get(0).matches("rondo_[0-9a-f]{32}")) { // it becomes part of statements
                 try (Server ofJob = Server.on(server.session, database.url(), row.get(1), "")) {
-                    all.put(row.get(1), read(database, ofJob, ofJob.marker(row.get(0), List.of())));
+                    all.put(row.get(1), read(database, ofJob, ofJob.marker(row.get(0), targets)));
                 }
             }
         }

@@ -33,11 +33,11 @@ final class NewTable {
     private final String table;
     private final String staging;
 
-    NewTable(PostgresServer server, Load load) {
+    NewTable(PostgresServer server, Load load) throws SQLException {
         this.server = server;
         this.load = load;
         this.table = load.table();
-        this.staging = load.stagingName();
+        this.staging = server.staging(load.stagingName());
     }
 
     /**
@@ -79,7 +79,7 @@ final class NewTable {
         server.revokeGrants(staging, "true");
         server.run("COMMENT ON TABLE " + staging + " IS NULL");
         server.run("ALTER TABLE " + staging + " SET SCHEMA " + place.get(0));
-        server.run("ALTER TABLE " + place.get(0) + "." + staging + " RENAME TO " + place.get(1));
+        server.run("ALTER TABLE " + place.get(0) + "." + load.stagingName() + " RENAME TO " + place.get(1));
         server.run("ALTER TABLE " + table + " " + String.join(", ", actions));
         for (String grant : grants) {
             server.run(grant);

@@ -28,6 +28,7 @@ import java.util.regex.Pattern;
  */
 final class PostgresServer extends Server {
     static final String LOCK_TIMEOUT_STATE = "55P03";
+    private static final String NO_SCHEMA_STATE = "3F000";
     private static final int TAKEOVER_TRIES = 10;
     private static final int ALTER_WAIT_SECONDS = 5;
 
@@ -74,7 +75,7 @@ final class PostgresServer extends Server {
             SELECT privilege_type, quote_ident(role) FROM (
               SELECT privilege_type, coalesce(rolname, 'public') AS role
               FROM pg_class c CROSS JOIN aclexplode(relacl) LEFT JOIN pg_roles r ON r.oid = grantee
-              WHERE c.oid = '%s'::regclass AND grantee <> relowner AND pg_has_role(relowner, 'USAGE')) AS grants
+              WHERE c.oid = %s::regclass AND grantee <> relowner AND pg_has_role(relowner, 'USAGE')) AS grants
             WHERE %s""";
 
     /** How a transaction is to end. */
@@ -85,6 +86,7 @@ final class PostgresServer extends Server {
     }
 
     private final String name;
+    final PostgresSchemas schemas;
 
     /** The targets that the current transaction has created. */
     private final Set<String> created = new HashSet<>();
@@ -94,6 +96,7 @@ final class PostgresServer extends Server {
     PostgresServer(Session session, JdbcUrl url, String job, String name) {
         super(session, url, job);
         this.name = name;
+        this.schemas = new PostgresSchemas(session, url);
     }
 
     /** The names of a job's committers sort as their calls. */
@@ -119,6 +122,13 @@ final class PostgresServer extends Server {
     @Override
     boolean isRefusal(SQLException e) {
         return "55000".equals(e.getSQLState()) || "54000".equals(e.getSQLState());
+    }
+
+    @Override
+    List<String> grantsFor(SQLException failure, Map<String, List<String>> targets) throws SQLException {
+        return Set.of(Session.NO_PRIVILEGE, NO_SCHEMA_STATE).contains(stateOf(failure))
+                ? Grants.inPostgres(session, url, targets)
+                : List.of();
     }
 
     /**
@@ -150,6 +160,11 @@ final class PostgresServer extends Server {
     @Override
     boolean exists(String table) throws SQLException {
         return holds("to_regclass(" + literal(table) + ") IS NOT NULL");
+    }
+
+    @Override
+    QualifiedName resolve(String table) throws SQLException {
+        return schemas.resolve(table);
     }
 
     @Override
@@ -315,29 +330,46 @@ final class PostgresServer extends Server {
         run("CREATE TABLE IF NOT EXISTS " + table + " (" + definition + ")");
     }
 
-    private boolean publishesNewTables() throws SQLException {
+    /** Whether a publication would include the own tables of a job with these targets. */
+    private boolean publishesNewTables(List<String> targets) throws SQLException {
         return holds("EXISTS (SELECT FROM pg_publication WHERE puballtables)")
                 || (exists("pg_catalog.pg_publication_namespace") // since version 15
                         && holds("EXISTS (SELECT FROM pg_publication_namespace JOIN pg_namespace n ON n.oid = pnnspid"
-                                + " WHERE nspname = current_schema())"));
-    }
-
-    private String createStagingTable(String staging) throws SQLException {
-        return "CREATE " + (publishesNewTables() ? "UNLOGGED " : "") + "TABLE IF NOT EXISTS " + staging;
-    }
-
-    @Override
-    void createStaging(String staging, String declarations) throws SQLException {
-        run(createStagingTable(staging) + " (" + declarations
-                + ", rondo_attempt bigint) WITH (autovacuum_enabled = false)");
-        revokeGrants(staging, "true");
+                                + " WHERE nspname = "
+                                + schemas.home(targets)
+                                        .map(PostgresServer::literal)
+                                        .orElse("current_schema()") + ")"));
     }
 
     @Override
-    void createStaging(String staging, String table, List<String> columns, Optional<String> mark) throws SQLException {
-        run(createStagingTable(staging) + " WITH (autovacuum_enabled = false) AS SELECT 0::bigint AS rondo_attempt, "
-                + String.join(", ", columns) + " FROM " + table + " WITH NO DATA");
-        addMark(staging, mark);
+    String staging(String name) throws SQLException {
+        return schemas.find(name).orElse(name);
+    }
+
+    /** @param definition what follows the name */
+    private String createStagingTable(String name, String table, String definition) throws SQLException {
+        String staging = schemas.inHome(name, List.of(table));
+        run("CREATE " + (publishesNewTables(List.of(table)) ? "UNLOGGED " : "") + "TABLE IF NOT EXISTS " + staging
+                + definition);
+        return staging;
+    }
+
+    @Override
+    void createStaging(String name, String table, String declarations) throws SQLException {
+        revokeGrants(
+                createStagingTable(
+                        name, table, " (" + declarations + ", rondo_attempt bigint) WITH (autovacuum_enabled = false)"),
+                "true");
+    }
+
+    @Override
+    void createStaging(String name, String table, List<String> columns, Optional<String> mark) throws SQLException {
+        String staging = createStagingTable(
+                name,
+                table,
+                " WITH (autovacuum_enabled = false) AS SELECT 0::bigint AS rondo_attempt, " + String.join(", ", columns)
+                        + " FROM " + table + " WITH NO DATA");
+        addMark(name, mark);
         revokeGrants(staging, "true");
     }
 
@@ -347,7 +379,7 @@ final class PostgresServer extends Server {
      * @param condition on a grant's {@code role} and {@code privilege_type}
      */
     void revokeGrants(String relation, String condition) throws SQLException {
-        for (List<String> grant : rows(GRANTS.formatted(relation, condition))) {
+        for (List<String> grant : rows(GRANTS.formatted(literal(relation), condition))) {
             run("REVOKE " + grant.get(0) + " ON " + relation + " FROM " + grant.get(1));
         }
     }
@@ -357,14 +389,15 @@ final class PostgresServer extends Server {
     }
 
     @Override
-    String stagedRows(String staging) throws SQLException {
+    String stagedRows(String name) throws SQLException {
+        String staging = staging(name);
         return exists(kept(staging)) ? kept(staging) : staging;
     }
 
     @Override
     void makeDurable(Load load) throws SQLException {
-        String staging = load.stagingName();
-        if (holds("(SELECT relpersistence = 'u' FROM pg_class WHERE oid = '" + staging + "'::regclass)")) {
+        String staging = staging(load.stagingName());
+        if (holds("(SELECT relpersistence = 'u' FROM pg_class WHERE oid = " + literal(staging) + "::regclass)")) {
             run("CREATE MATERIALIZED VIEW " + kept(staging) + " AS SELECT * FROM " + staging);
             revokeGrants(kept(staging), "true");
             run("ANALYZE " + kept(staging));
@@ -373,8 +406,9 @@ final class PostgresServer extends Server {
     }
 
     @Override
-    boolean dropStaging(String staging) throws SQLException {
-        endSessions(staging, staging); // a stopped writer would keep the table from being dropped
+    boolean dropStaging(String name) throws SQLException {
+        endSessions(name, name); // a stopped writer would keep the table from being dropped
+        String staging = staging(name);
         transaction(() -> {
             run("DROP MATERIALIZED VIEW IF EXISTS " + kept(staging));
             run("DROP TABLE IF EXISTS " + staging);
@@ -388,18 +422,33 @@ final class PostgresServer extends Server {
     }
 
     @Override
-    Batch newBatch(String staging, List<StagingTable.Column> columns) {
-        return new CopyBatch(staging, columns);
+    Batch newBatch(String name, List<StagingTable.Column> columns) throws SQLException {
+        return new CopyBatch(staging(name), columns);
     }
 
     /** A job keeps the marker that it has, even if publications change. */
     @Override
     Marker marker(String id, String owner, List<String> targets) throws SQLException {
-        Marker comments = new CommentMarker(this, id, owner);
+        Marker comments = new CommentMarker(this, targets, id, owner);
         Marker row = super.marker(id, owner, targets);
         boolean inCatalog = comments.get(Marker.Field.STATE) != null
-                || (publishesNewTables() && row.get(Marker.Field.STATE) == null);
+                || (publishesNewTables(targets) && row.get(Marker.Field.STATE) == null);
         return inCatalog ? comments : row;
+    }
+
+    @Override
+    String markerTable(List<String> targets) throws SQLException {
+        return schemas.markerTable(targets);
+    }
+
+    @Override
+    List<String> markerTables(List<String> targets) throws SQLException {
+        return schemas.markerTables(targets);
+    }
+
+    @Override
+    boolean qualifiesNames(List<String> targets) throws SQLException {
+        return schemas.home(targets).isPresent() || !markerTable(targets).equals(TableMarker.TABLE);
     }
 
     /** Other users' jobs share the table, so a role keeps the rights that it has on this job's targets too. */
@@ -409,12 +458,13 @@ final class PostgresServer extends Server {
                 targets,
                 target -> "NOT has_table_privilege(role, to_regclass(" + literal(target) + "), privilege_type)",
                 " OR ");
+        String table = markerTable(targets);
         transaction(() -> {
             create(
-                    TableMarker.TABLE,
+                    table,
                     "id text PRIMARY KEY, job text NOT NULL, state text NOT NULL, latest_call bigint NOT NULL,"
                             + " receipts text[], ended timestamptz");
-            revokeGrants(TableMarker.TABLE, deniedOnTarget);
+            revokeGrants(table, deniedOnTarget);
         });
     }
 
@@ -460,16 +510,16 @@ final class PostgresServer extends Server {
     boolean hasOtherCommitter(Marker marker) throws SQLException {
         String comment = literal("rows of the job " + URLEncoder.encode(job, StandardCharsets.UTF_8));
         run("SELECT pg_advisory_xact_lock(hashtext(" + comment + "))");
-        run("COMMENT ON TABLE " + marker.id + " IS " + comment);
+        run("COMMENT ON TABLE " + staging(marker.id) + " IS " + comment);
         return number("SELECT count(*) FROM pg_description WHERE description = " + comment) > 1;
     }
 
     /** An earlier call may have kept the rows of other attempts. A join needs statistics, or may take for ever. */
     @Override
     void beforeChecks(Load load) throws SQLException {
-        run("DROP MATERIALIZED VIEW IF EXISTS " + kept(load.stagingName()));
+        run("DROP MATERIALIZED VIEW IF EXISTS " + kept(staging(load.stagingName())));
         if (!load.change().key().isEmpty()) {
-            run("ANALYZE " + load.stagingName());
+            run("ANALYZE " + staging(load.stagingName()));
         }
     }
 

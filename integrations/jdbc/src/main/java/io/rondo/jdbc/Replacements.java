@@ -137,7 +137,11 @@ final class Replacements {
 
     /** Only its owner can comment on a view, so each user has a note of that kind. */
     private Marker note(String table) throws SQLException {
-        String key = "replaced." + RunLedger.digest(SqlWords.unquoted(table));
+        String key = "replaced."
+                + RunLedger.digest(
+                        server.qualifiesNames(List.of(table))
+                                ? server.resolve(table).text()
+                                : SqlWords.unquoted(table));
         Marker shared = server.note(key, List.of(table));
         return shared instanceof CommentMarker
                 ? server.note(

@@ -24,7 +24,7 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
 
     final Session session;
     final String job;
-    private final JdbcUrl url;
+    final JdbcUrl url;
 
     Server(Session session, JdbcUrl url, String job) {
         this.session = session;
@@ -84,6 +84,25 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
 
     abstract boolean isRefusal(SQLException e);
 
+    /**
+     * Adds the statements that would mend a refusal for lack of rights. Called outside a transaction.
+     *
+     * @param targets the job's tables, with the rights that it needs on each
+     */
+    ConnectorRefusal withGrants(ConnectorRefusal refusal, Map<String, List<String>> targets) throws SQLException {
+        List<String> grants = refusal.getCause() instanceof SQLException cause ? grantsFor(cause, targets) : List.of();
+        return grants.isEmpty()
+                ? refusal
+                : new ConnectorRefusal(
+                        refusal.getMessage() + "\nAsk an administrator to run: " + String.join("; ", grants) + ";",
+                        refusal.getCause());
+    }
+
+    /** Empty unless the failure is about rights. */
+    List<String> grantsFor(SQLException failure, Map<String, List<String>> targets) throws SQLException {
+        return List.of();
+    }
+
     String quoted(String name) {
         return url.quoted(name);
     }
@@ -131,6 +150,9 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
     // Tables
 
     abstract boolean exists(String table) throws SQLException;
+
+    /** The table that a name means here, or would mean once it is created. */
+    abstract QualifiedName resolve(String table) throws SQLException;
 
     /** In their order, by their bare names. */
     abstract Map<String, SqlType> columns(String table) throws SQLException;
@@ -221,8 +243,8 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
         return columns;
     }
 
-    /** Creates a staging table with the declared columns, unless it exists. */
-    abstract void createStaging(String name, String declarations) throws SQLException;
+    /** Creates a staging table for a table, with the declared columns, unless it exists. */
+    abstract void createStaging(String name, String table, String declarations) throws SQLException;
 
     /** Creates a staging table with some columns of a table, and perhaps a declared mark, unless it exists. */
     abstract void createStaging(String name, String table, List<String> columns, Optional<String> mark)
@@ -241,7 +263,7 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
     /** Turns a value that is not null into what {@link #newBatch} takes for the column, or throws a BadValue. */
     abstract UnaryOperator<Object> encoder(SqlType column, ColumnType component) throws SQLException;
 
-    abstract Batch newBatch(String staging, List<StagingTable.Column> columns);
+    abstract Batch newBatch(String staging, List<StagingTable.Column> columns) throws SQLException;
 
     // The marker
 
@@ -250,8 +272,31 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
         return marker(id, job, targets);
     }
 
+    /** A marker stays in the table that has it. */
     Marker marker(String id, String owner, List<String> targets) throws SQLException {
-        return new TableMarker(this, id, owner, targets);
+        String forNew = markerTable(targets);
+        for (String table : markerTables(targets)) {
+            Marker marker = new TableMarker(this, table, id, owner, targets);
+            if (!table.equals(forNew) && marker.get(Marker.Field.STATE) != null) {
+                return marker;
+            }
+        }
+        return new TableMarker(this, forNew, id, owner, targets);
+    }
+
+    /** The SQL that names the table for the new markers of a job with these targets. It may not exist yet. */
+    String markerTable(List<String> targets) throws SQLException {
+        return TableMarker.TABLE;
+    }
+
+    /** The same for all tables in which markers are sought. */
+    List<String> markerTables(List<String> targets) throws SQLException {
+        return List.of(TableMarker.TABLE);
+    }
+
+    /** Whether the notes of a job with these targets are read from other schemas too, and so must qualify all names. */
+    boolean qualifiesNames(List<String> targets) throws SQLException {
+        return false;
     }
 
     /** The marker that holds the note with this key. */

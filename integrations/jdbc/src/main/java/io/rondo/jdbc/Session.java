@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Runs statements on a connection. Errors that no retry can mend are thrown as a {@link ConnectorRefusal}. */
@@ -109,6 +110,12 @@ record Session(Connection connection, Dialect dialect) implements Closeable {
         } catch (SQLException | ConnectorRefusal unknown) {
             // Another server that speaks this protocol keeps its limits. A broken connection fails the next statement.
         }
+    }
+
+    /** From now on, a reply that takes longer closes the connection, and fails its statement as a lost connection does. */
+    Session withDeadline(int seconds) throws SQLException {
+        connection.setNetworkTimeout(Runnable::run, Math.toIntExact(TimeUnit.SECONDS.toMillis(seconds)));
+        return this;
     }
 
     /** Whether a pooler stands before PostgreSQL. It gives out process ids of its own. */

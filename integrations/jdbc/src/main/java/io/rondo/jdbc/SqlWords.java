@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Cuts SQL into names, literals and signs, without comments. It knows no grammar. */
 final class SqlWords {
@@ -96,6 +97,14 @@ final class SqlWords {
         }
         items.add(bare.substring(start).strip());
         return items;
+    }
+
+    /** Whether it is identifiers with dots between them, and has no brackets, backslashes or other escapes. */
+    static boolean isUsualName(String name) {
+        List<String> words = of(name);
+        return !name.contains("\\")
+                && words.size() % 2 == 1
+                && IntStream.range(0, words.size()).allMatch(i -> words.get(i).equals(".") == (i % 2 == 1));
     }
 
     /** A name in one spelling, with or without quotes. */

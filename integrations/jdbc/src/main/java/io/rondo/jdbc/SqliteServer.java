@@ -18,6 +18,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -140,6 +141,14 @@ final class SqliteServer extends Server {
                         bareName(table))));
     }
 
+    /** Case counts in no name. */
+    @Override
+    QualifiedName resolve(String table) {
+        List<String> words = SqlWords.of(table.toLowerCase(Locale.ROOT));
+        return new QualifiedName(
+                words.size() > 2 ? SqlWords.name(words.get(0)) : "main", SqlWords.name(words.get(words.size() - 1)));
+    }
+
     @Override
     String declare(ColumnType type, int keyColumns) {
         return SqliteValues.declare(type);
@@ -191,7 +200,7 @@ final class SqliteServer extends Server {
     }
 
     @Override
-    void createStaging(String name, String declarations) throws SQLException {
+    void createStaging(String name, String table, String declarations) throws SQLException {
         run(createStagingTable(name) + " (rondo_attempt INTEGER, " + declarations + ")");
     }
 

@@ -64,6 +64,7 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
         if (mode.createsTable() && !server.exists(table)) {
             server.createStaging(
                     name,
+                    table,
                     declarations(server, false) + mark(server).map(", "::concat).orElse(""));
             Load load = load(server, List.of());
             server.requireCreatable(table, load.change().definition());
@@ -104,6 +105,7 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
         if (migration.kept().isEmpty()) {
             server.createStaging(
                     name,
+                    table,
                     migration.changed().entrySet().stream()
                                     .map(column -> server.quoted(column.getKey()) + " " + column.getValue())
                                     .collect(Collectors.joining(", "))

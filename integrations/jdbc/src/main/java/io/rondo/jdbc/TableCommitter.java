@@ -12,7 +12,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -87,9 +89,16 @@ final class TableCommitter implements ReplacingCommitter, ClaimingCommitter {
     private void run(Session session, Step step) throws SQLException {
         String id = tables.get(0).name();
         try (Server server = Server.on(session, database.url(), job, PostgresServer.sessionName(id, call))) {
-            step.run(
-                    server,
-                    server.marker(id, tables.stream().map(StagingTable::table).toList()));
+            try {
+                step.run(
+                        server,
+                        server.marker(
+                                id, tables.stream().map(StagingTable::table).toList()));
+            } catch (ConnectorRefusal e) {
+                Map<String, List<String>> rights = new LinkedHashMap<>();
+                tables.forEach(table -> rights.put(table.table(), Grants.neededFor(table.mode())));
+                throw server.withGrants(e, rights);
+            }
         }
     }
 

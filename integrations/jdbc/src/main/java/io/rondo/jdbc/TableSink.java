@@ -164,7 +164,7 @@ record TableSink<R>(Database database, String table, RowType<R> type, WriteMode 
         boolean empty = server.rows("SELECT 1 FROM " + table + " LIMIT 1").isEmpty();
         Migration migration = staging("").migration(server);
         String commits =
-                mirrors() && server.marker("", List.of()) instanceof TableMarker markers ? markers.progress() : "";
+                mirrors() && server.marker("", List.of(table)) instanceof TableMarker markers ? markers.progress() : "";
         Finding finding = Finding.INTACT;
         if (!migration.added().isEmpty() && (mirrors() || mode.addsColumns())) {
             finding = Finding.LACKS_COLUMNS;

@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import javax.net.SocketFactory;
 
@@ -17,8 +18,12 @@ public final class WatchedSockets extends SocketFactory {
     /** Gets the bytes of each request as text, and its socket. */
     public static volatile BiConsumer<String, Socket> beforeRequest = (request, socket) -> {};
 
+    /** Sockets that were made before its last change lose all that is written to them, as after a failover. */
+    static final AtomicInteger FAILOVERS = new AtomicInteger();
+
     @Override
     public Socket createSocket() {
+        int failovers = FAILOVERS.get();
         return new Socket() {
             @Override
             public OutputStream getOutputStream() throws IOException {
@@ -31,7 +36,9 @@ public final class WatchedSockets extends SocketFactory {
                         if (request.contains("COMMIT PREPARED")) {
                             beforeCommit.run();
                         }
-                        out.write(bytes, offset, length);
+                        if (failovers == FAILOVERS.get()) {
+                            out.write(bytes, offset, length);
+                        }
                     }
                 };
             }

@@ -122,6 +122,22 @@ public final class MariaDb implements AutoCloseable {
                 database);
     }
 
+    /** The script that {@code mariadb-dump --single-transaction} writes. */
+    public String dump(String database) throws IOException {
+        return String.join(
+                "\n",
+                Clients.lines(
+                        "",
+                        program("mariadb-dump").toString(),
+                        "--no-defaults",
+                        "--host=127.0.0.1",
+                        "--port=" + port(),
+                        "--user=etl",
+                        "--password=" + PASSWORD,
+                        "--single-transaction",
+                        database));
+    }
+
     @Override
     public void close() throws IOException {
         home.close();

@@ -152,6 +152,14 @@ public final class Postgres implements AutoCloseable {
                 url().substring("jdbc:".length()) + "&client_encoding=UTF8");
     }
 
+    /** Runs one of PostgreSQL's clients, such as {@code pg_dump}, on the database of a URL. */
+    public void run(String program, String url, String... arguments) throws IOException {
+        List<String> words = new ArrayList<>(
+                List.of(programs.resolve(program).toString(), "--dbname=" + url.substring("jdbc:".length())));
+        words.addAll(List.of(arguments));
+        Clients.lines("", words.toArray(String[]::new));
+    }
+
     /** The URL without user and password. */
     public String address() {
         return "jdbc:postgresql://127.0.0.1:" + port() + "/postgres";

@@ -9,9 +9,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The claims of jobs to one run id, in a {@link RunLedger}. A job writes its claim and then lists those of others, so of
@@ -55,9 +55,14 @@ final class IdClaims {
             String job = key.substring(0, key.lastIndexOf('.') + 1);
             if (key.endsWith(CLAIM) && !job.equals(own) && !has(keys, job + ABORTED)) {
                 String claimed = ledger.get(key).orElse("");
-                List<TrackedSink> shared = tables.stream()
-                        .filter(table -> claimed.contains(digest(table)))
-                        .toList();
+                List<TrackedSink> shared = new ArrayList<>();
+                for (TrackedSink table : tables) {
+                    if (ledger.spellingsOf(table).sought().stream()
+                            .map(RunLedger::digest)
+                            .anyMatch(claimed::contains)) {
+                        shared.add(table);
+                    }
+                }
                 if (!shared.isEmpty() && !has(keys, job + COMMITTED)) {
                     throw taken(shared.get(0));
                 }
@@ -69,7 +74,11 @@ final class IdClaims {
 
     /** Throws USER {@code output-reserved} if another job has one of the tables under this id. */
     void claim(String job) throws IOException {
-        ledger.put(ofJob(job) + CLAIM, tables.stream().map(IdClaims::digest).collect(Collectors.joining(" ")));
+        StringJoiner digests = new StringJoiner(" ");
+        for (TrackedSink table : tables) {
+            ledger.spellingsOf(table).written().forEach(name -> digests.add(RunLedger.digest(name)));
+        }
+        ledger.put(ofJob(job) + CLAIM, digests.toString());
         List<TrackedSink> loaded = loadedExceptBy(ofJob(job));
         if (!loaded.isEmpty()) {
             throw taken(loaded.get(0));
@@ -125,10 +134,6 @@ final class IdClaims {
 
     private static boolean has(List<String> keys, String prefix) {
         return keys.stream().anyMatch(key -> key.startsWith(prefix));
-    }
-
-    private static String digest(TrackedSink table) {
-        return RunLedger.digest(table.nameInLedger());
     }
 
     private String ofId() {

@@ -32,6 +32,18 @@ public interface RunLedger {
                 .replace("-", "");
     }
 
+    /**
+     * The names of a table in claims.
+     *
+     * @param written those that a new claim gets
+     * @param sought those that mean this table in any claim
+     */
+    record Spellings(List<String> written, List<String> sought) {}
+
+    default Spellings spellingsOf(TrackedSink table) throws IOException {
+        return new Spellings(List.of(table.nameInLedger()), List.of(table.nameInLedger()));
+    }
+
     List<String> keys(String prefix) throws IOException;
 
     /** A value may be incomplete until its {@link #put} has returned. */

@@ -1,11 +1,11 @@
 package io.rondo.engine.planned.job;
 
-import io.rondo.base.log.Warnings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.Storage;
 import java.io.IOException;
