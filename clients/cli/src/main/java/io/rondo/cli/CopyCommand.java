@@ -1,5 +1,6 @@
 package io.rondo.cli;
 
+import io.rondo.api.SaveMode;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
@@ -60,6 +61,7 @@ public final class CopyCommand extends Command {
             "rejects",
             "max-rejects",
             "fail-on-warning",
+            "fail-on-nothing-good",
             "quiet");
 
     private final UnaryOperator<String> located;
@@ -174,6 +176,9 @@ public final class CopyCommand extends Command {
                         .jars(jars.toArray(Path[]::new));
                 for (Map.Entry<String, String> setting : ofJob.entrySet()) {
                     job = job.setting(setting.getKey(), setting.getValue());
+                }
+                if (settings.has(SettingKey.REJECTS)) { // each target has a mode of its own
+                    job = job.mode(SaveMode.APPEND);
                 }
                 return await(job, reporting, report, line);
             }

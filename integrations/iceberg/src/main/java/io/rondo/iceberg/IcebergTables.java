@@ -172,6 +172,19 @@ record IcebergTables(CatalogAddress catalog, List<String> namespace) implements 
     }
 
     @Override
+    public Sink<Object, Row> replaceRows(Table table) {
+        return named(table).overwrite(table.schema().rowClass()).creatingTable();
+    }
+
+    @Override
+    public boolean hasRules(String table) throws Exception {
+        try (OpenCatalog open = OpenCatalog.toRead(catalog)) {
+            return open.load(address(table)).schema().columns().stream()
+                    .anyMatch(column -> column.isRequired() || column.writeDefault() != null);
+        }
+    }
+
+    @Override
     public List<Changes> changesBy(List<Sink<Object, Row>> sinks) throws Exception {
         try (OpenCatalog open = OpenCatalog.toRead(catalog)) {
             List<Changes> all = new ArrayList<>();

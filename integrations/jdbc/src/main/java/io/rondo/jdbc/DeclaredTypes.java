@@ -24,6 +24,8 @@ record DeclaredTypes(Map<String, String> types) {
 
     private static final String NO_CHARSET = "-";
 
+    static final String JSONB = Dialect.POSTGRES + " " + NO_CHARSET + " jsonb";
+
     /** A catalog's text goes into another server's statements. MySQL's has a question mark for a character that it lacks. */
     private static final Pattern SAFE = Pattern.compile(
             "\\w+ [\\w-]+ (?:[\\w .]++(?:\\([\\w ,-]++\\))?[\\w ]*+(?:\\[])?|(?:enum|set)\\((?:'[^'\\\\?]*+',?)++\\))");

@@ -1,5 +1,8 @@
 package io.rondo.jdbc;
 
+import java.util.Objects;
+import java.time.ZoneId;
+import io.rondo.formats.row.Losses;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.RowType;
@@ -32,30 +35,70 @@ final class ExactTimes {
     private static final Pattern ISO_TIMESTAMP =
             Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?(Z|[+-]\\d\\d(:\\d\\d)?)?");
     private static final Pattern FRACTION = Pattern.compile(":\\d\\d\\.(\\d*[1-9])");
-    private static final Pattern ZONE =
-            Pattern.compile("(?i):\\d\\d(\\.\\d+)?\\s*([AP]M\\s*)?([+-]\\d|(?![AP]M|BC|AD)[a-z])");
 
     private static final Set<String> WITH_DATE = Set.of("date", "timestamp", "datetime");
 
     /** The start of a date whose order a server takes from its settings. */
     private static final Pattern OPEN_ORDER = Pattern.compile("\\s*\\d\\d?[-/. ]+\\d\\d?[-/. ]+\\d");
 
+    private static final ScalarType PARSER = RowType.of(
+                    Schema.EMPTY.with("time", LocalDateTime.class).rowClass())
+            .scalars("a date")
+            .get(0);
+
     private ExactTimes() {}
 
-    /** An encoder that parses such a date itself, or refuses it. The author of a record may know the server's settings. */
-    static UnaryOperator<Object> withoutGuess(SqlType column, ColumnType component, UnaryOperator<Object> encoder) {
-        if (!WITH_DATE.contains(column.kind())
-                || !(component instanceof ScalarType scalar)
-                || scalar.isOfRecord()
-                || scalar.javaClass() != String.class) {
-            return encoder;
+    static boolean hasDate(SqlType column) {
+        return WITH_DATE.contains(column.kind());
+    }
+
+    /** Whether an encoder has passed a text on that Rondo cannot read. */
+    static boolean isLeftToServer(String text, Object encoded, SqlType column) {
+        return hasDate(column) && !column.array() && text.equals(encoded) && isUnknownForm(text);
+    }
+
+    static boolean isUnknownForm(String text) {
+        return !OPEN_ORDER.matcher(text).lookingAt() && parseAnyForm(text) instanceof String;
+    }
+
+    /** PostgreSQL's other timestamp is called "without time zone". */
+    static boolean isZoned(SqlType column) {
+        return column.name().equals("timestamp") || column.name().equals("timestamp with time zone");
+    }
+
+    /**
+     * Parses a text, and puts a time without a zone into this one. A text that only a server may read stays as it is, unless
+     * the server would guess the order of day and month.
+     */
+    static Object meant(Object value, ZoneId zone) {
+        Object time = value instanceof String text ? parseAnyForm(text) : value;
+        if (zone.equals(ZoneOffset.UTC)) {
+            return time;
+        } else if (time instanceof LocalDate date && !date.equals(LocalDate.MIN) && !date.equals(LocalDate.MAX)) {
+            return date.atStartOfDay(zone);
+        } else if (time instanceof LocalDateTime local
+                && !local.equals(LocalDateTime.MIN)
+                && !local.equals(LocalDateTime.MAX)) {
+            return local.atZone(zone).withLaterOffsetAtOverlap(); // as PostgreSQL does
+        } else if (time instanceof String text && text.chars().anyMatch(Character::isDigit) && !Losses.hasZone(text)) {
+            throw new BadValue(ExactValues.shown(text) + " cannot be read as a time in " + zone + " without a pattern");
         }
-        ScalarType parser = RowType.of(
-                        Schema.EMPTY.with("time", LocalDateTime.class).rowClass())
-                .scalars("a date")
-                .get(0);
-        return value -> encoder.apply(
-                value instanceof String text && OPEN_ORDER.matcher(text).lookingAt() ? parser.parse(text) : value);
+        return time;
+    }
+
+    private static Object parseAnyForm(String text) {
+        Object iso = parse(text);
+        try {
+            Object time = iso != null ? iso : PARSER.parse(text);
+            return iso == null && time instanceof LocalDateTime utc && Losses.hasZone(text)
+                    ? utc.toInstant(ZoneOffset.UTC)
+                    : Objects.requireNonNullElse(time, text);
+        } catch (BadValue e) {
+            if (OPEN_ORDER.matcher(text).lookingAt()) {
+                throw e;
+            }
+            return text;
+        }
     }
 
     /** The time in UTC of a date, a timestamp, or the ISO text of a timestamp; null for any other value. */
@@ -75,16 +118,17 @@ final class ExactTimes {
         } catch (DateTimeException beyondAllYears) {
             throw ExactValues.wrongKind(value, column);
         }
-        return value instanceof String text ? parse(text, column) : null;
+        return value instanceof String text ? utc(parse(text), column) : null;
     }
 
-    private static LocalDateTime parse(String text, SqlType column) {
+    /** A LocalDateTime, an OffsetDateTime or null. */
+    private static Object parse(String text) {
         Matcher parts = ISO_TIMESTAMP.matcher(text);
         try {
             String iso = text.replace(' ', 'T');
             return !parts.matches()
                     ? null
-                    : parts.group(3) == null ? LocalDateTime.parse(iso) : utc(OffsetDateTime.parse(iso), column);
+                    : parts.group(3) == null ? LocalDateTime.parse(iso) : OffsetDateTime.parse(iso);
         } catch (DateTimeException leftToTheDatabase) {
             return null;
         }
@@ -137,7 +181,7 @@ final class ExactTimes {
             throw ExactValues.rounded(value, column);
         } else if (column.kind().equals("date")
                 ? text.contains(":")
-                : !keepsZone && ZONE.matcher(text).find()) {
+                : !keepsZone && Losses.hasZone(text)) {
             throw ExactValues.unfit(value, column, "Parse it into a class of java.time");
         }
         return ExactValues.text(text);

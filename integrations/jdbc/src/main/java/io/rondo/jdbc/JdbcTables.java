@@ -1,5 +1,8 @@
 package io.rondo.jdbc;
 
+import java.util.function.UnaryOperator;
+import java.time.ZoneOffset;
+import java.time.ZoneId;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
@@ -21,7 +24,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** @param schema empty for that of the connection */
-record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) implements Tables {
+record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema, Loading loading) implements Tables {
     private static final Pattern OF_RONDO = Pattern.compile("rondo_(commits(_[0-9a-f]{8})?|[0-9a-f]{32}.*)");
     private static final int SQLITE_CANNOT_OPEN = 14;
 
@@ -65,6 +68,15 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) impleme
         if (schema.isPresent() && database.dialect() == Dialect.SQLITE) {
             throw new IllegalPlan("SQLite has no schemas. Leave out " + schema.get() + ".");
         }
+    }
+
+    JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) {
+        this(jdbc, database, schema, Loading.USUAL);
+    }
+
+    @Override
+    public Tables loading(ZoneId zone, boolean ofFiles) {
+        return new JdbcTables(jdbc, database, schema, new Loading(zone, ofFiles));
     }
 
     @Override
@@ -234,6 +246,38 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) impleme
     }
 
     @Override
+    public Sink<Object, Row> replaceRows(Table table) {
+        return sink(table, creating(table, WriteMode.replaceAll()));
+    }
+
+    @Override
+    public Optional<String> timeZone() throws Exception {
+        try (Session session = TableSource.connectToExisting(database)) {
+            return SessionZone.USER.unlessUtc(session);
+        }
+    }
+
+    @Override
+    public boolean readsOtherTime(List<String> texts) throws Exception {
+        return new TargetColumns(database).readsOtherTime(texts);
+    }
+
+    @Override
+    public UnaryOperator<Object> timesAsStored(boolean zoned) {
+        return new TargetColumns(database).timesAsStored(zoned ? loading.zone() : ZoneOffset.UTC);
+    }
+
+    @Override
+    public boolean hasRules(String table) throws Exception {
+        return new TargetColumns(database).hasRules(schema, table, sql(table));
+    }
+
+    @Override
+    public Optional<String> documentType() {
+        return database.dialect() == Dialect.POSTGRES ? Optional.of(DeclaredTypes.JSONB) : Optional.empty();
+    }
+
+    @Override
     public Schema typesOf(String table) throws Exception {
         return new TargetColumns(database).typesOf(sql(table));
     }
@@ -260,7 +304,7 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) impleme
 
     private Sink<Object, Row> sink(Table table, WriteMode mode) {
         return jdbc.table(
-                sql(table.name()), table.schema().rowClass(), mode.copying(new DeclaredTypes(table.declaredTypes())));
+                sql(table.name()), table.schema().rowClass(), mode.copying(new DeclaredTypes(table.declaredTypes()), loading));
     }
 
     @Override

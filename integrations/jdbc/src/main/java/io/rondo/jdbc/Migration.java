@@ -190,7 +190,8 @@ final class Migration {
                 || dropped.stream().map(server::quoted).map(SqlWords::name).anyMatch(primary::contains)) {
             throw new IllegalPlan("The key of " + table
                     + " has other columns than that of the new rows. Rename them there too, or run DROP TABLE " + table
-                    + " to have it copied anew.");
+                    + " to have it copied anew."
+                    + (mode.keepsTypes() ? " To keep its columns and keys, give --replace-rows in place of --overwrite." : ""));
         }
     }
 

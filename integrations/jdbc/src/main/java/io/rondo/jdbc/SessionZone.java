@@ -1,5 +1,6 @@
 package io.rondo.jdbc;
 
+import java.util.Optional;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,15 @@ enum SessionZone {
               CONCAT(IF(ahead < 0, '', '+'), TIME_FORMAT(ahead, '%H:%i')))
             FROM (SELECT TIMEDIFF(CONVERT_TZ(UTC_TIMESTAMP(), '+00:00', @@global.time_zone), UTC_TIMESTAMP()) AS ahead) z""";
 
+    private static final String POSTGRES_UNLESS_UTC = """
+            SELECT z FROM CAST(? AS text) z, unnest(ARRAY[now(), now() + interval '6 months']) t
+            WHERE t AT TIME ZONE z <> t AT TIME ZONE 'UTC'""";
+
+    private static final String MARIADB_UNLESS_UTC = """
+            SELECT IF(@@global.time_zone = 'SYSTEM', @@system_time_zone, @@global.time_zone)
+            FROM (SELECT UTC_TIMESTAMP() AS t UNION SELECT UTC_TIMESTAMP() + INTERVAL 6 MONTH) times
+            WHERE CONVERT_TZ(t, '+00:00', @@global.time_zone) <> t""";
+
     private static final Set<String> PLAIN_WORDS =
             Set.of("and", "or", "not", "in", "between", "like", "is", "null", "true", "false", "date");
 
@@ -55,6 +65,17 @@ enum SessionZone {
                     "SET time_zone = ?",
                     this == UTC ? "+00:00" : session.texts(MARIADB_OFFSET).get(0));
         }
+    }
+
+    /** The zone's name, unless its clocks show UTC both now and in half a year. */
+    Optional<String> unlessUtc(Session session) throws SQLException {
+        List<String> names =
+                switch (session.dialect()) {
+                    case POSTGRES -> session.texts(POSTGRES_UNLESS_UTC, ofPostgres(session));
+                    case MARIADB -> session.texts(MARIADB_UNLESS_UTC);
+                    default -> List.of();
+                };
+        return names.stream().findFirst();
     }
 
     /** The driver replaces the server's zone with the JVM's. The log's is the last resort, as initdb sets both alike. */

@@ -62,7 +62,7 @@ final class SqliteShapes {
         return Shapes.schemaOf(members);
     }
 
-    /** The columns that declare a type, and whose first rows observe it. The others are in use for values of any type. */
+    /** The columns that declare a type, and whose first rows observe it, as all do in a BLOB. The others are in use for values of any type. */
     static Schema observed(Relation table) throws SQLException {
         Relation head = new Relation(table.session(), "(SELECT * FROM " + table.sql() + " LIMIT " + FIRST_ROWS + ")");
         Map<String, SqlType> types = Clause.of("PRAGMA table_xinfo(" + table.sql() + ")")
@@ -76,7 +76,7 @@ final class SqliteShapes {
             SqlType type = types.get(column.name());
             Candidate candidate = declared(type);
             if ((candidate.shape().type() != String.class || type.name().matches(".*(char|clob|text).*"))
-                    && ask(head, List.of(allFit(column, candidate))).get(0)) {
+                    && (candidate.equals(BYTES) || ask(head, List.of(allFit(column, candidate))).get(0))) {
                 boolean exact = type.kind().matches("decimal|numeric"); // it holds every long, which a double does not
                 members.add(new Shape.Member(
                         column.name(), exact ? new Shape.Scalar(BigDecimal.class) : candidate.shape()));

@@ -33,6 +33,7 @@ final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judg
     private final Batch batch;
     private final long attempt;
     private final boolean hasRanges;
+    private final ServerTimes times = new ServerTimes();
     private long rows;
     private long sentRows;
     private boolean inDoubt;
@@ -75,7 +76,7 @@ final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judg
                     column.type(),
                     key.contains(column.field()),
                     required.contains(column.quoted()),
-                    ExactTimes.withoutGuess(column.type(), field.type(), server.encoder(column.type(), field.type()))));
+                    staging.mode().loading().encoder(server, staging.table(), column, field.type())));
         }
         return new Layout(columns, server.newBatch(staging.name(), staged));
     }
@@ -144,8 +145,14 @@ final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judg
             throw new BadValue("it has a null in its key");
         } else if (value == null && column.required() && !isMarked(row)) {
             throw new BadValue("it is null, and the column is NOT NULL");
-        } else if (value != null && column.encoder().apply(value) instanceof Number number && hasRanges) {
+        }
+        Object encoded = value == null ? null : column.encoder().apply(value);
+        if (encoded instanceof Number number && hasRanges) {
             ExactValues.requireInRange(number, column.type());
+        } else if (value instanceof String text
+                && ExactTimes.isLeftToServer(text, encoded, column.type())
+                && times.of(text, link).isEmpty()) {
+            throw ExactValues.wrongKind(value, column.type());
         }
     }
 

@@ -50,12 +50,13 @@ public final class WriteMode {
     private final List<String> primaryKey;
 
     private final DeclaredTypes declared;
+    private final Loading loading;
 
     /** The components whose columns a mirror widens although it {@link #keepsTypes}. */
     private final Set<String> retyped;
 
     private WriteMode(String replaced, Upsert upsert, Set<Option> options, List<String> primaryKey) {
-        this(replaced, upsert, options, primaryKey, Set.of(), DeclaredTypes.NONE);
+        this(replaced, upsert, options, primaryKey, Set.of(), DeclaredTypes.NONE, Loading.USUAL);
     }
 
     private WriteMode(
@@ -64,7 +65,8 @@ public final class WriteMode {
             Set<Option> options,
             List<String> primaryKey,
             Set<String> retyped,
-            DeclaredTypes declared) {
+            DeclaredTypes declared, Loading loading) {
+        this.loading = loading;
         this.declared = declared;
         this.retyped = retyped;
         this.replaced = replaced;
@@ -204,15 +206,15 @@ public final class WriteMode {
     private WriteMode with(Option option) {
         Set<Option> all = EnumSet.of(option);
         all.addAll(options);
-        return new WriteMode(replaced, upsert, all, primaryKey, retyped, declared);
+        return new WriteMode(replaced, upsert, all, primaryKey, retyped, declared, loading);
     }
 
     /**
      * The same mode for rows that have all columns of another table, whether or not the target computes or numbers them.
      * This must be the last call, since no other one keeps the types.
      */
-    WriteMode copying(DeclaredTypes types) {
-        return new WriteMode(replaced, upsert, with(Option.COPIES).options, primaryKey, retyped, types);
+    WriteMode copying(DeclaredTypes types, Loading values) {
+        return new WriteMode(replaced, upsert, with(Option.COPIES).options, primaryKey, retyped, types, values);
     }
 
     boolean copies() {
@@ -221,6 +223,10 @@ public final class WriteMode {
 
     DeclaredTypes declared() {
         return declared;
+    }
+
+    Loading loading() {
+        return loading;
     }
 
     boolean allowsSkippedRows() {
@@ -257,7 +263,7 @@ public final class WriteMode {
 
     /** The same mirror, which allows no further nulls, and widens only these columns. */
     WriteMode keepingTypesBut(Set<String> columns) {
-        return new WriteMode(replaced, upsert, options, primaryKey, Set.copyOf(columns), declared)
+        return new WriteMode(replaced, upsert, options, primaryKey, Set.copyOf(columns), declared, loading)
                 .with(Option.KEEPS_TYPES);
     }
 

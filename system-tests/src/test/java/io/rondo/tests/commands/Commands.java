@@ -47,6 +47,9 @@ public final class Commands {
         }
     }
 
+    /** In the place of an exit code, for a caller that looks at the document's. */
+    public static final int ANY_EXIT = -1;
+
     /** Requires the exit code, and one line with a JSON object as all of standard output. */
     public static JsonNode run(int exit, String line) throws Exception {
         return run(exit, List.of(line.split(" +")));
@@ -68,7 +71,7 @@ public final class Commands {
             System.setOut(out);
         }
         String text = printed.toString(StandardCharsets.UTF_8);
-        assertEquals(exit, actual, line + ": " + text);
+        assertEquals(exit == ANY_EXIT ? actual : exit, actual, line + ": " + text);
         if (exit == 0 && line.matches("jobs .* logs .*")) { // it has an object for each line, so that it can follow
             for (String one : text.lines().toList()) {
                 assertTrue(JSON.readTree(one).isObject(), one);

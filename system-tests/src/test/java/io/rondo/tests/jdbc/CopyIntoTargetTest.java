@@ -32,32 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A target that exists gives {@code bin/copy} its types, and a copy names what it does not carry. */
 @Tag("own-jvm")
 @Tag("full")
-class CopyIntoTargetTest extends ReadDatabases {
-    @TempDir
-    Path directory;
-
-    /** The warnings and notices of the last copy. */
-    private final List<String> said = new CopyOnWriteArrayList<>();
-
-    private JsonNode copy(int exit, String words) throws Exception {
-        said.clear();
-        ProcessLog.divert(event -> event.logger().equals(ProcessLog.NOTICES) && said.add(event.message()));
-        try {
-            return Commands.run(exit, "copy " + words.replace("@", directory + "/"));
-        } finally {
-            ProcessLog.divert(event -> false);
-        }
-    }
-
-    private JsonNode load(int exit, String csv, String words) throws Exception {
-        Files.writeString(directory.resolve("in.csv"), csv);
-        return copy(exit, "@in.csv " + words);
-    }
-
-    private void assertSaid(String part) {
-        assertTrue(said.stream().anyMatch(message -> message.contains(part)), said::toString);
-    }
-
+class CopyIntoTargetTest extends CopyCommands {
     private List<String> postgres(String query) throws Exception {
         return databases.client(Kind.POSTGRES, query + ";");
     }

@@ -1,5 +1,11 @@
 package io.rondo.cli.copy;
 
+import java.util.function.UnaryOperator;
+import java.time.Instant;
+import io.rondo.formats.table.Location;
+import io.rondo.formats.row.StoredValues;
+import static io.rondo.cli.copy.OpenValues.is;
+
 import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.formats.json.EmbeddedJson;
 import io.rondo.formats.row.BadValue;
@@ -32,8 +38,26 @@ final class CanonicalValues {
         return withoutPatterns(is(source, String.class) && !is(copy, byte[].class) ? copy : source);
     }
 
-    private static boolean is(Shape shape, Class<?> type) {
-        return shape instanceof Shape.Scalar scalar && scalar.type() == type;
+    /** What a value of one side stands for, where a database spells it otherwise than a file does. */
+    UnaryOperator<Object> meaning(CopyArguments given, Shape source, Shape copy, boolean ofSource) {
+        boolean isText = is(source, String.class) && !Location.isAddress(given.from());
+        if (isText && (source.equals(OpenValues.DOCUMENT) || copy.equals(OpenValues.DOCUMENT))) {
+            return this::document;
+        } else if (source.equals(new Shape.ListOf(OpenValues.DOCUMENT))) {
+            return value -> value instanceof List<?> all ? all.stream().map(this::document).toList() : value;
+        } else if (!ofSource || !given.to().startsWith(Location.JDBC)) {
+            return UnaryOperator.identity();
+        } else if (OpenValues.isBinary(copy) && !Location.isAddress(given.from())) {
+            return StoredValues::withoutHex;
+        }
+        boolean zoned = is(copy, Instant.class);
+        return (isText && TargetTypes.hasDate(copy)) || (zoned && given.has("time-zone"))
+                ? given.target().orElseThrow().timesAsStored(zoned)
+                : UnaryOperator.identity();
+    }
+
+    private Object document(Object value) {
+        return value instanceof String text ? json.canonical(text).orElse(text) : value;
     }
 
     private static Shape withoutPatterns(Shape shape) {

@@ -1,5 +1,7 @@
 package io.rondo.cli.copy;
 
+import io.rondo.formats.table.Shapes;
+import io.rondo.formats.shape.Shape;
 import io.rondo.api.Dataset;
 import io.rondo.api.Plan;
 import io.rondo.api.io.Origin;
@@ -81,6 +83,9 @@ public final class Comparison {
                     .filter(table -> table.name().equals(transfer.target()))
                     .findFirst()
                     .map(table -> withDeclaredText(given, transfer.table(), table));
+            if (copy.isPresent() && !Location.isAddress(given.from())) {
+                copy = Optional.of(withDocumentsAndBytes(copy.get(), target.typesOf(transfer.target())));
+            }
             subjects.add(new Subject(transfer.target(), copy.isPresent(), new TablePair(transfer.table(), copy)));
         }
         return subjects;
@@ -98,6 +103,20 @@ public final class Comparison {
             }
         }
         return copy.withSchema(schema);
+    }
+
+    /** A load from files goes by what such columns are declared as, whatever they hold. */
+    private static Table withDocumentsAndBytes(Table copy, Schema declared) {
+        Map<String, Shape.Member> special = new HashMap<>();
+        Shapes.structOf(declared).members().stream()
+                .filter(column -> column.shape().equals(OpenValues.DOCUMENT)
+                        || (OpenValues.is(column.shape(), byte[].class) && copy.schema().typeOf(column.name()) == String.class))
+                .forEach(column -> special.put(column.name(), column));
+        return copy.withSchema(Shapes.withMembers(
+                copy.schema(),
+                Shapes.structOf(copy.schema()).members().stream()
+                        .map(column -> special.getOrDefault(column.name(), column))
+                        .toList()));
     }
 
     private static List<Subject> inFiles(CopiedFiles files, List<Transfer> transfers) throws IOException {
@@ -139,13 +158,13 @@ public final class Comparison {
             TablePair pair = TablePair.unpack(pairs.get(table));
             Origin<Long, Row> original =
                     source.isPresent() ? source.get().read(pair.source()) : Rows.input(given.from(), pair.source());
-            sides.add(plan.read(original).map(new RowDigests(table, pair, true)).stateless());
+            sides.add(plan.read(original).map(new RowDigests(given, table, pair, true)).stateless());
             if (pair.copy().isPresent()) {
                 Table copy = pair.copy().get();
                 Origin<Long, Row> copied =
                         target.isPresent() ? target.get().read(copy) : new CopiedFiles(given).input(copy);
                 sides.add(plan.read(copied)
-                        .map(new RowDigests(table, pair, false))
+                        .map(new RowDigests(given, table, pair, false))
                         .stateless());
             }
         }

@@ -53,6 +53,7 @@ public final class Copy implements Program {
             case APPEND, APPEND_NEW -> target.append(copy);
             case CREATE, REPLACE ->
                 keepsTypes ? target.replaceKeepingTypes(copy, given.declared(transfer.table())) : target.replace(copy);
+            case REFILL -> target.replaceRows(copy);
             case UPSERT, UPSERT_AND_DELETE -> target.upsert(copy, Optional.empty());
         };
     }

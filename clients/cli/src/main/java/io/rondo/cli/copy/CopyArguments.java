@@ -1,5 +1,9 @@
 package io.rondo.cli.copy;
 
+import java.time.DateTimeException;
+import java.time.ZoneOffset;
+import java.time.ZoneId;
+import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
 import java.nio.file.Path;
@@ -54,7 +58,22 @@ public final class CopyArguments extends OptionValues {
 
     /** Empty for files. */
     Optional<Tables> target() {
-        return tables(to, "to-");
+        ZoneId zone = one("time-zone").flatMap(CopyArguments::zone).orElse(ZoneOffset.UTC);
+        return tables(to, "to-").map(tables -> tables.loading(zone, !Location.isAddress(from)));
+    }
+
+    /** Whether the target is a database that has types for times. */
+    public boolean hasServer() {
+        return to.startsWith(Location.JDBC) && !to.startsWith("jdbc:sqlite:");
+    }
+
+    /** A region or an offset. Systems disagree on what names such as CET and UTC+2 mean. */
+    public static Optional<ZoneId> zone(String name) {
+        try {
+            return Optional.of(ZoneId.of(name).normalized()).filter(any -> name.matches("UTC|[+-].*|.*/.*"));
+        } catch (DateTimeException unknown) {
+            return Optional.empty();
+        }
     }
 
     /** The columns whose types {@code --type} chooses. */

@@ -1,5 +1,10 @@
 package io.rondo.cli.copy;
 
+import java.util.Optional;
+import java.util.HashMap;
+import java.io.IOException;
+import io.rondo.formats.shape.Shape;
+import io.rondo.cli.copy.Transfer.Action;
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.log.Warnings;
 import io.rondo.formats.shape.Shape.Member;
@@ -22,37 +27,104 @@ public final class ExistingTargets {
      * The transfer with its target's types in place of guessed ones.
      *
      * @param present the target's tables
+     * @param values empty unless the target is a database
      * @param typed gets the columns to which the target gives a type
      */
-    static Transfer typed(CopyArguments given, List<String> present, Transfer transfer, Set<String> typed)
+    static Transfer typed(
+            CopyArguments given, List<String> present, Transfer transfer, Optional<OpenValues> values, Set<String> typed)
             throws Exception {
-        Table table = transfer.table();
         boolean toFiles = !Location.isAddress(given.to());
+        boolean exists = present.contains(transfer.target());
+        Table table = toFiles && transfer.action() == Action.APPEND_NEW ? withHeader(given, transfer) : transfer.table();
         boolean guessed = table.schema().isSampled();
         Schema target = Schema.EMPTY;
         if (toFiles && transfer.action().appends()) {
             target = FileTable.declaredColumns(transfer.target()).orElse(target);
-        } else if (guessed && present.contains(transfer.target())) {
+        } else if (exists && (guessed || (values.isPresent() && values.get().mayShift(table)))) {
             target = given.target().orElseThrow().typesOf(transfer.target());
         }
         List<Member> own = Shapes.structOf(table.schema()).members();
         List<Member> old = Shapes.structOf(target).members();
         Map<String, Member> twins = Shapes.twins(own, old);
-        if (twins.isEmpty()) {
-            return transfer;
-        }
         typed.addAll(twins.keySet());
-        boolean addsFiles = toFiles && !given.has("compare");
+        if (exists && transfer.action() == Action.REFILL) {
+            requireAllColumns(table, described(given, transfer));
+        } else if (exists && transfer.action().replaces() && twins.isEmpty() && !Location.isAddress(given.from())) {
+            tellOfStranger(given, transfer);
+        }
+        boolean addsFiles = toFiles && !given.has("compare") && !twins.isEmpty();
         if (addsFiles) {
             tellOfFiles(transfer.target(), own, old, twins);
         }
-        if (Location.isAddress(given.from())) {
-            return transfer;
+        Table result = table;
+        if (!twins.isEmpty() && !Location.isAddress(given.from())) {
+            List<Member> members = guessed
+                    ? new TargetTypes(given.to(), transfer.action()).applyTo(own, old, given.declared(table))
+                    : own;
+            result = table.withSchema(
+                    Shapes.withMembers(table.schema(), addsFiles ? Shapes.extended(members, old, false) : members));
         }
-        List<Member> members =
-                guessed ? new TargetTypes(given.to(), transfer.action()).applyTo(own, old, given.declared(table)) : own;
-        Schema schema = Shapes.withMembers(table.schema(), addsFiles ? Shapes.extended(members, old, false) : members);
-        return new Transfer(table.withSchema(schema), transfer.target(), transfer.action(), transfer.rising());
+        if (values.isPresent()) {
+            result = guessed ? values.get().settled(table, result, twins) : result;
+            values.get().tellOfZone(result, twins);
+            if (exists && !given.has("compare")) {
+                values.get().tellOfSpellings(result, twins);
+            }
+        }
+        return new Transfer(result, transfer.target(), transfer.action(), transfer.rising());
+    }
+
+    /** A directory of CSV keeps the columns that only files have had which are no longer opened. */
+    private static Table withHeader(CopyArguments given, Transfer transfer) throws IOException {
+        Table table = transfer.table();
+        List<String> header = FileTarget.of(given).isFlat() && !Location.isAddress(given.from())
+                ? FileTable.header(transfer.target())
+                : List.of();
+        if (!header.containsAll(table.schema().names())) {
+            return table;
+        }
+        Map<String, Member> own = new HashMap<>();
+        Shapes.structOf(table.schema()).members().forEach(column -> own.put(column.name(), column));
+        return table.withSchema(Shapes.withMembers(
+                table.schema(),
+                header.stream()
+                        .map(name -> own.getOrDefault(name, new Member(name, new Shape.Scalar(String.class), true)))
+                        .toList()));
+    }
+
+    private static Table described(CopyArguments given, Transfer transfer) throws Exception {
+        return given.target().orElseThrow().describe(List.of(transfer.target())).get(0);
+    }
+
+    private static Set<String> shared(Table source, Table target) {
+        return Shapes.twins(
+                        Shapes.structOf(source.schema()).members(),
+                        Shapes.structOf(target.schema()).members())
+                .keySet();
+    }
+
+    private static void requireAllColumns(Table source, Table target) {
+        List<String> lacking = new ArrayList<>(source.schema().names());
+        lacking.removeAll(shared(source, target));
+        if (!lacking.isEmpty()) {
+            throw new IllegalPlan("The table " + target + " has no column " + String.join(", ", lacking)
+                    + ", and --replace-rows adds none. Check the source's header, or add the columns to the table.");
+        }
+    }
+
+    /** Such a file is often an error message that a download has saved, or has no header. */
+    private static void tellOfStranger(CopyArguments given, Transfer transfer) throws Exception {
+        Table target = described(given, transfer);
+        if (shared(transfer.table(), target).isEmpty()) {
+            String fact = "The table " + target + " has none of the columns of " + transfer.table()
+                    + ", so --overwrite drops all its columns";
+            String advice = ". Check the source's header. With --replace-rows, such a file is refused.";
+            if (given.target().orElseThrow().hasRules(transfer.target())) {
+                Warnings.give(fact + ", with their constraints and defaults" + advice);
+            } else {
+                Warnings.notice(fact + advice);
+            }
+        }
     }
 
     private static void tellOfFiles(String directory, List<Member> own, List<Member> old, Map<String, Member> twins) {
@@ -111,12 +183,11 @@ public final class ExistingTargets {
             Tables.Changes changes = all.get(i);
             if (!changes.certain().isEmpty()) {
                 if (transfer.action().appends()) {
-                    requireSharedColumn(
-                            transfer.table(),
-                            target.describe(List.of(transfer.target())).get(0));
+                    requireSharedColumn(transfer.table(), described(given, transfer));
                 }
                 notices.add("The copy changes the table " + transfer.target() + ": "
-                        + String.join("; ", changes.certain()) + ".");
+                        + String.join("; ", changes.certain()) + "."
+                        + (transfer.action().replaces() && !given.has("incremental") ? " To keep its columns, give --replace-rows in place of --overwrite." : ""));
             }
             if (withPossible && !changes.possible().isEmpty()) {
                 notices.add("Where its values need it, the copy changes the table " + transfer.target() + ": "
@@ -139,10 +210,7 @@ public final class ExistingTargets {
     }
 
     private static void requireSharedColumn(Table source, Table target) {
-        if (Shapes.twins(
-                        Shapes.structOf(source.schema()).members(),
-                        Shapes.structOf(target.schema()).members())
-                .isEmpty()) {
+        if (shared(source, target).isEmpty()) {
             throw new IllegalPlan("The table " + target + " has none of the columns of " + source
                     + ". Check the source's header, or choose another table with --as.");
         }

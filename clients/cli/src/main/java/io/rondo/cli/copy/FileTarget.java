@@ -66,6 +66,10 @@ record FileTarget(String format, Optional<String> compression, boolean isOneFile
                         .formatHex(found.group().getBytes(StandardCharsets.UTF_8)));
     }
 
+    boolean isFlat() {
+        return FLAT_FORMATS.contains(format);
+    }
+
     boolean keepsNanos() {
         return !format.equals("parquet") && !format.equals("avro");
     }
@@ -73,7 +77,7 @@ record FileTarget(String format, Optional<String> compression, boolean isOneFile
     void write(Rows rows, Transfer transfer) {
         Schema schema = rows.schema();
         for (String column : schema.names()) {
-            if (FLAT_FORMATS.contains(format) && NESTED.contains(schema.typeOf(column))) {
+            if (isFlat() && NESTED.contains(schema.typeOf(column))) {
                 schema = schema.with(column, String.class); // as JSON
             }
         }
@@ -88,7 +92,7 @@ record FileTarget(String format, Optional<String> compression, boolean isOneFile
                             case APPEND, APPEND_NEW -> SaveMode.APPEND;
                             default -> SaveMode.ERROR_IF_EXISTS;
                         });
-        if (transfer.action().appends() && !FLAT_FORMATS.contains(format)) { // readers of CSV go by position
+        if (transfer.action().appends() && !isFlat()) { // readers of CSV go by position
             files = files.addingColumns();
         }
         Output<Object, Record> compressed = compression.map(files::compressed).orElse(files);

@@ -1,5 +1,6 @@
 package io.rondo.cli.copy;
 
+import java.util.function.UnaryOperator;
 import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.base.text.Excerpt;
@@ -51,7 +52,10 @@ final class RowDigests implements Mapper<Long, Row, RowDigests.Key, RowDigests.B
     private final MessageDigest sha256;
     private final List<RowType.Field> fields;
 
-    RowDigests(int table, TablePair pair, boolean ofSource) {
+    /** By column: what is done to a value before it is spelt. */
+    private final List<UnaryOperator<Object>> meanings = new ArrayList<>();
+
+    RowDigests(CopyArguments given, int table, TablePair pair, boolean ofSource) {
         Map<String, String> names = pair.columns();
         this.table = table;
         this.ofSource = ofSource;
@@ -62,6 +66,7 @@ final class RowDigests implements Mapper<Long, Row, RowDigests.Key, RowDigests.B
         List<Shape.Member> common = new ArrayList<>();
         names.forEach((name, ofCopy) ->
                 common.add(new Shape.Member(name, CanonicalValues.commonType(inSource.get(name), inCopy.get(ofCopy)))));
+        names.forEach((name, ofCopy) -> meanings.add(values.meaning(given, inSource.get(name), inCopy.get(ofCopy), ofSource)));
         this.fields = common.isEmpty()
                 ? List.of()
                 : RowType.of(Shapes.schemaOf(common).rowClass()).fields();
@@ -81,7 +86,8 @@ final class RowDigests implements Mapper<Long, Row, RowDigests.Key, RowDigests.B
     public void map(Long position, Row row, Emitter<Key, Balance> out) {
         List<String> spelt = new ArrayList<>(columns.size());
         for (int i = 0; i < columns.size(); i++) {
-            spelt.add(values.spell(row.get(columns.get(i)), fields.get(i).type()));
+            Object value = row.get(columns.get(i));
+            spelt.add(values.spell(value == null ? null : meanings.get(i).apply(value), fields.get(i).type()));
         }
         String whole = String.join(", ", spelt);
         String id = key.isEmpty() ? whole : key.stream().map(spelt::get).collect(Collectors.joining(", "));

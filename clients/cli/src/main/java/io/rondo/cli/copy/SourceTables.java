@@ -1,5 +1,14 @@
 package io.rondo.cli.copy;
 
+import java.util.function.Function;
+import java.util.Collection;
+import io.rondo.formats.preview.Examples;
+import io.rondo.engine.planned.position.ConsumedFiles;
+import io.rondo.engine.planned.job.PositionDirectory;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.base.config.SettingKey;
+import io.rondo.api.io.FileSlice;
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.error.RondoException;
 import io.rondo.command.Command.UsageException;
@@ -31,10 +40,28 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the tables that the options choose, with the types that they ask for. */
-record SourceTables(CopyArguments given) {
+final class SourceTables {
     private static final Pattern DECIMAL = Pattern.compile("(?i)(?:big)?decimal\\((\\d{1,4}), ?(\\d{1,4})\\)");
 
     private static final Set<Class<?>> WITH_NANOS = Set.of(Instant.class, LocalDateTime.class, LocalTime.class);
+
+    private final CopyArguments given;
+
+    /** Empty unless files have been surveyed. */
+    private Optional<FileTable.Found> files = Optional.empty();
+
+    SourceTables(CopyArguments given) {
+        this.given = given;
+    }
+
+    /** For the tables that were found. */
+    OpenValues valuesFor(Tables database) {
+        return new OpenValues(
+                given,
+                database,
+                files.map(FileTable.Found::examples).orElseGet(Examples::new),
+                files.filter(found -> found.format() == FileFormat.JSON).isPresent());
+    }
 
     /** @param notes gets the remarks on columns that are left as text, for {@link #tell} */
     List<Table> find(Map<String, String> settings, Consumer<Note> notes) throws Exception {
@@ -77,7 +104,7 @@ record SourceTables(CopyArguments given) {
     }
 
     private Table ofFiles(Map<String, String> settings, Consumer<Note> notes) throws IOException {
-        return FileTable.describe(
+        FileTable.Found found = FileTable.survey(
                 given.from(),
                 given.one("from-format").map(word -> FileFormat.valueOf(word.toUpperCase(Locale.ROOT))),
                 given.one("sample").stream().mapToInt(Integer::parseInt).findFirst(),
@@ -89,12 +116,43 @@ record SourceTables(CopyArguments given) {
                     } else {
                         notes.accept(note);
                     }
-                });
+                }, readFiles(settings));
+        files = Optional.of(found);
+        return found.table();
     }
 
-    /** @param typed the columns whose types the user or the target has given */
-    void tell(Note note, Set<String> typed) {
-        if (!typed.containsAll(note.textColumns())) {
+    /** The files that earlier runs have read, and this one will leave out. The planner refuses a position of other files. */
+    private Predicate<FileSlice> readFiles(Map<String, String> settings) {
+        if (!given.has("incremental")) {
+            return file -> false;
+        }
+        Function<String, Storage> storages = JobStorages.find().orElseThrow();
+        String place = FileTable.uri(given.one("incremental").orElseThrow());
+        Collection<ConsumedFiles> inputs;
+        try {
+            inputs = new PositionDirectory(storages.apply(place), place).read().files().values();
+        } catch (RondoException leftToThePlanner) { // which first finishes dead runs
+            return file -> false;
+        }
+        boolean readsChanges = "read".equalsIgnoreCase(settings.get(SettingKey.CHANGED_FILES.key()));
+        return file -> inputs.stream()
+                .flatMap(read -> read.find(file.uri()).stream())
+                .anyMatch(read -> !readsChanges || isUnchanged(storages.apply(file.uri()), file, read));
+    }
+
+    private static boolean isUnchanged(Storage storage, FileSlice file, ConsumedFiles.Version read) {
+        try {
+            Optional<Storage.Entry> now = storage.stat(file.uri());
+            return now.isPresent()
+                    && read.isSame(new ConsumedFiles.Version(now.get().length(), storage.stamp(now.get())));
+        } catch (IOException reportedByItsReader) {
+            return false;
+        }
+    }
+
+    /** @param isTyped whether the user or the target has given a column its type */
+    void tell(Note note, Predicate<String> isTyped) {
+        if (!note.textColumns().stream().allMatch(isTyped)) {
             boolean appends = given.has("append") || given.has("incremental");
             (appends
                             ? Note.warning(

@@ -1,5 +1,6 @@
 package io.rondo.cli.copy;
 
+import io.rondo.formats.table.Shapes;
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -45,6 +46,9 @@ public final class Survey {
 
     /** The columns of files whose types the user or the target gives. */
     private final Set<String> typed = new HashSet<>();
+
+    /** The columns whose values pass as they stand, whatever was guessed of their members. */
+    private final Set<String> documents = new HashSet<>();
 
     private List<String> present = List.of();
     private int spareStages;
@@ -93,10 +97,14 @@ public final class Survey {
                 (given.has("compare") ? "Cannot read " : "Cannot write ")
                         + survey.target.map(Object::toString).orElse(given.to()),
                 () -> survey.transfers(tables));
-        notes.forEach(note -> source.tell(note, survey.typed));
+        notes.forEach(note -> source.tell(note, survey::isTyped));
         orRefuse("input-unreadable", unreadable, () -> survey.noticesOfSource(transfers))
                 .forEach(Warnings::notice);
         return new Result(transfers, isIdle);
+    }
+
+    private boolean isTyped(String path) {
+        return typed.contains(path) || documents.stream().anyMatch(column -> (path + ".").startsWith(column + "."));
     }
 
     private List<String> noticesOfSource(List<Transfer> transfers) throws Exception {
@@ -164,6 +172,8 @@ public final class Survey {
         present = target.isPresent() ? target.get().names() : List.of();
         beginsMirror = given.has("rising") && !hasPosition();
         Map<String, String> sources = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        Optional<OpenValues> values =
+                target.filter(any -> given.to().startsWith(Location.JDBC)).map(source::valuesFor);
         List<Transfer> transfers = new ArrayList<>();
         for (Table table : tables) {
             String name = targetOf(table);
@@ -174,7 +184,11 @@ public final class Survey {
                         + " tell apart. Leave one out with --exclude, and copy it with --tables and --as.");
             }
             typed.addAll(given.declared(table));
-            transfers.add(ExistingTargets.typed(given, present, transfer(table, name), typed));
+            Transfer transfer = ExistingTargets.typed(given, present, transfer(table, name), values, typed);
+            Shapes.structOf(transfer.table().schema()).members().stream()
+                    .filter(column -> column.shape().equals(OpenValues.DOCUMENT))
+                    .forEach(column -> documents.add(column.name()));
+            transfers.add(transfer);
         }
         List<String> existing = transfers.stream()
                 .map(Transfer::target)
@@ -257,6 +271,8 @@ public final class Survey {
                     : rising.isPresent() && !given.source().orElseThrow().hasNulls(table.name(), rising.get())
                             ? upsertOrReplace(table, name)
                             : Action.REPLACE;
+        } else if (given.has("replace-rows")) {
+            action = Action.REFILL;
         } else if (given.has("overwrite") || given.has("append")) {
             action = given.has("append") ? Action.APPEND : Action.REPLACE;
         } else if (isTaken(table, name)) {

@@ -68,7 +68,7 @@ record TargetTypes(String to, Action action) {
             return isLeftToSink(guess.type(), wanted.type());
         }
         // Released copies that overwrite an Iceberg table expect whole numbers to give way to fractions.
-        return action.replaces() && isNumber(guess.type()) && wanted.type() == Long.class;
+        return action == Action.REPLACE && isNumber(guess.type()) && wanted.type() == Long.class;
     }
 
     /** A database's sink converts a value exactly or refuses it, as with a boolean for MariaDB's TINYINT. */
@@ -78,7 +78,7 @@ record TargetTypes(String to, Action action) {
         } else if (guess == String.class) {
             // Released appends rely on the server's further spellings of booleans, UUIDs and times of day.
             return wanted == byte[].class
-                    || (action.appends() && !isSqlite() && !isNumber(wanted) && !WITH_DATE.contains(wanted));
+                    || (keepsColumns() && !isSqlite() && !isNumber(wanted) && !WITH_DATE.contains(wanted));
         }
         // SQLite's times may be numbers since 1970.
         return !isNumber(guess) || !(isNumber(wanted) || (WITH_DATE.contains(wanted) && !isSqlite()));
@@ -102,10 +102,14 @@ record TargetTypes(String to, Action action) {
                     .toList());
         }
         Scalar scalar = (Scalar) wanted;
-        var form = new TargetForm(isSqlite() || (isDatabase() && action.appends()), to.startsWith("jdbc:postgresql:"));
+        var form = new TargetForm(isSqlite() || (isDatabase() && keepsColumns()), to.startsWith("jdbc:postgresql:"));
         return scalar.type() == String.class
-                ? scalar
+                ? new Scalar(String.class)
                 : new Scalar(scalar.type(), form.pattern(), scalar.precision(), scalar.scale());
+    }
+
+    private boolean keepsColumns() {
+        return action.appends() || action == Action.REFILL;
     }
 
     private boolean isDatabase() {
@@ -114,6 +118,10 @@ record TargetTypes(String to, Action action) {
 
     private boolean isSqlite() {
         return to.startsWith("jdbc:sqlite:");
+    }
+
+    static boolean hasDate(Shape shape) {
+        return shape instanceof Scalar scalar && WITH_DATE.contains(scalar.type());
     }
 
     private static boolean isNumber(Class<?> type) {

@@ -28,7 +28,9 @@ public record Transfer(Table table, String target, Action action, Optional<Strin
         APPEND_NEW,
         UPSERT,
         /** Also deletes the rows whose keys the source lacks. */
-        UPSERT_AND_DELETE;
+        UPSERT_AND_DELETE,
+        /** Replaces the rows, and keeps the columns. */
+        REFILL;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -39,7 +41,7 @@ public record Transfer(Table table, String target, Action action, Optional<Strin
         }
 
         boolean replaces() {
-            return this == REPLACE;
+            return this == REPLACE || this == REFILL;
         }
 
         /** The arguments of a dead run may have two earlier names. */

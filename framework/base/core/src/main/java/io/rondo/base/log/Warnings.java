@@ -32,6 +32,11 @@ public final class Warnings {
         if (watch != null) {
             watch.add(message);
         }
+        mild(message);
+    }
+
+    /** A warning that never fails a job, since it may be mistaken, or scripts have run well without it. */
+    public static void mild(String message) {
         if (keep(message)) {
             LoggerFactory.getLogger(ProcessLog.NOTICES).warn("{}", message);
         }

@@ -107,6 +107,15 @@ public final class MariaDb implements AutoCloseable {
 
     /** The lines that {@code mariadb} prints, with tabs between the values. */
     public List<String> client(String database, String statements) throws IOException {
+        return client(database, statements, "--raw", "--skip-column-names");
+    }
+
+    /** The same as people export a table: with a header, with tabs and line ends escaped, and with bytes as digits. */
+    public List<String> batch(String database, String statements) throws IOException {
+        return client(database, statements, "--binary-as-hex", "--column-names");
+    }
+
+    private List<String> client(String database, String statements, String values, String header) throws IOException {
         return Clients.lines(
                 statements,
                 program("mariadb").toString(),
@@ -117,8 +126,8 @@ public final class MariaDb implements AutoCloseable {
                 "--password=" + PASSWORD,
                 "--default-character-set=utf8mb4",
                 "--batch",
-                "--raw",
-                "--skip-column-names",
+                values,
+                header,
                 database);
     }
 

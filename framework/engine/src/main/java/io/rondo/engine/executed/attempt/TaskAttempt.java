@@ -168,7 +168,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
         attempt.dropForeignInterrupt();
         attempt.checkThreads();
         streams.releaseAll();
-        warnings.check(CountedWarnings.of(counters));
+        warnings.check(CountedWarnings.failing(counters));
         if (context.wasAskedEarly() && CounterLimits.roomOfEngine(counters.keySet()) > 0) {
             counters.put(CountedNotices.EARLY_INPUT, 1L);
         }

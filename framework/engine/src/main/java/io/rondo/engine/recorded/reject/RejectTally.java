@@ -24,6 +24,10 @@ public final class RejectTally implements Mapper<Object, Object, Object, Object>
 
         long lines;
 
+        boolean isAllBad() {
+            return rejects > 0 && rejects == rows;
+        }
+
         long linesBefore(Place place) {
             return end != null && end.file().equals(place.file()) ? lines : 0;
         }
@@ -88,7 +92,7 @@ public final class RejectTally implements Mapper<Object, Object, Object, Object>
         for (Source source : sources.values()) {
             if (source.rejects > 0 && (double) source.rejects / (double) source.rows > limit.share()) {
                 throw TooManyRejects.byShare(limit, source.rejects, source.rows, source.first);
-            } else if (needsGood && source.rejects > 0 && source.rejects == source.rows) {
+            } else if (needsGood && source.isAllBad()) {
                 throw TooManyRejects.nothingGood(source.rejects, source.first);
             }
         }
@@ -97,5 +101,10 @@ public final class RejectTally implements Mapper<Object, Object, Object, Object>
     /** The number of rejects. A row that several inputs have rejected is one. */
     public long count() {
         return count;
+    }
+
+    /** Whether a tap has had rows, and no good one. */
+    public boolean hasNothingGood() {
+        return sources.values().stream().anyMatch(Source::isAllBad);
     }
 }

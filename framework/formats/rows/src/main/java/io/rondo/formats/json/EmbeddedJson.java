@@ -1,5 +1,12 @@
 package io.rondo.formats.json;
 
+import java.util.StringJoiner;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.Map;
+import java.math.BigDecimal;
+import io.rondo.engine.executed.connector.Connectors;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -32,5 +39,36 @@ public final class EmbeddedJson {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** A spelling that all equal documents share: members are sorted, and numbers go by value. Empty if the text is no JSON. */
+    public Optional<String> canonical(String text) {
+        try (JsonParser parser = parsers.createParser(text)) {
+            String spelt = parser.nextToken() == null ? null : canonical(parser);
+            return parser.nextToken() == null ? Optional.ofNullable(spelt) : Optional.empty();
+        } catch (IOException noJson) {
+            return Optional.empty();
+        }
+    }
+
+    private static String canonical(JsonParser parser) throws IOException {
+        JsonToken token = parser.currentToken();
+        if (token == JsonToken.START_OBJECT) {
+            Map<String, String> members = new TreeMap<>();
+            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                parser.nextToken();
+                members.put(name, Connectors.jsonString(name) + ":" + canonical(parser));
+            }
+            return "{" + String.join(",", members.values()) + "}";
+        } else if (token == JsonToken.START_ARRAY) {
+            StringJoiner elements = new StringJoiner(",", "[", "]");
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                elements.add(canonical(parser));
+            }
+            return elements.toString();
+        } else if (token.isNumeric() && JsonObjects.fraction(parser) instanceof BigDecimal number) {
+            return number.stripTrailingZeros().toString();
+        }
+        return token == JsonToken.VALUE_STRING ? Connectors.jsonString(parser.getText()) : parser.getText();
     }
 }

@@ -72,7 +72,7 @@ final class JsonObjects {
             classes[field] = type.classOf(field);
             unusedStrings[field] = !selected.get(field) && classes[field] == String.class;
             columns[field] = Column.of(classes[field], rows);
-            if (type.fields().get(field).type() instanceof ScalarType scalar) {
+            if (type.fields().get(field).type() instanceof ScalarType scalar && !scalar.isDocument()) {
                 texts[field] = new TextColumn(scalar, columns[field], width);
             }
         }
@@ -209,7 +209,7 @@ final class JsonObjects {
         JsonToken token = parser.currentToken();
         if (token == JsonToken.VALUE_NULL) {
             return null;
-        } else if (token.isScalarValue() && wanted instanceof ScalarType scalar) {
+        } else if (token.isScalarValue() && wanted instanceof ScalarType scalar && !scalar.isDocument()) {
             return scalar(parser, scalar);
         } else if (wanted instanceof ScalarType scalar && scalar.kind() == ScalarType.Kind.STRING) {
             return asText(parser);
@@ -256,7 +256,7 @@ final class JsonObjects {
         }
     }
 
-    /** The array or object whose start is the current token, without white space. Numbers keep their digits. */
+    /** The value that begins with the current token, without white space. Numbers keep their digits. */
     private static String asText(JsonParser parser) throws IOException {
         StringWriter text = new StringWriter();
         try (JsonGenerator copy = GENERATORS.createGenerator(text)) {

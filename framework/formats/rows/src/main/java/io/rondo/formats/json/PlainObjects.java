@@ -104,7 +104,7 @@ final class PlainObjects implements LineRows.Shortcut {
     private Object value(JsonToken token, ColumnType wanted) {
         if (token == JsonToken.VALUE_NULL) {
             return null;
-        } else if (token.isScalarValue() && wanted instanceof ScalarType scalar) {
+        } else if (token.isScalarValue() && wanted instanceof ScalarType scalar && !scalar.isDocument()) {
             return scalar(token, scalar);
         } else if (token == JsonToken.START_OBJECT && wanted instanceof RowType<?> record) {
             PlainObjects inner = nested(record);

@@ -96,6 +96,7 @@ class CsvColumns extends GuessedSample<List<String>> {
                     header.get(i), name -> new TypeGuess(hasDecimalCommas(), request.lossless()));
             for (List<String> row : rows) {
                 guess.add(row.get(i), numbers);
+                examples.add(header.get(i), row.get(i));
             }
         }
         for (int row = 0; row < rows.size() && showsMore(); row++) {
@@ -152,7 +153,10 @@ class CsvColumns extends GuessedSample<List<String>> {
         remarks.forEach(notes);
         otherOptions.map(Note::refusal).ifPresent(notes);
         if (widest > MAX_COLUMNS) {
-            notes.accept(Note.refusal("Only the first " + MAX_COLUMNS + " of " + widest
+            notes.accept(Note.refusal(request.lossless()
+                    ? "It has " + widest + " columns, and the limit is " + MAX_COLUMNS
+                            + ". Divide it, or write a program whose record names the columns that you need."
+                    : "Only the first " + MAX_COLUMNS + " of " + widest
                     + " columns are looked at. A record can name any of them."));
         }
         List<Shape.Member> members = new ArrayList<>();

@@ -50,6 +50,7 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
     void take(List<Map<String, Object>> found) {
         for (Map<String, Object> row : found) {
             rows.add(row);
+            row.forEach(examples::add);
             if (showsMore()) {
                 shown.add(new LinkedHashMap<>(row));
             }

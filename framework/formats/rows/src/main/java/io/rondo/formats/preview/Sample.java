@@ -14,6 +14,8 @@ abstract class Sample {
     /** The first rows, with their values by column. */
     final List<Map<String, Object>> shown = new ArrayList<>();
 
+    final Examples examples = new Examples();
+
     private final int rowsToShow;
 
     Sample(int rowsToShow) {

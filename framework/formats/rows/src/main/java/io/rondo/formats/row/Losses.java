@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 /** Tells whether a value says all that its text says, also after any format has stored it. Spelling does not count. */
 public final class Losses {
     private static final Pattern ZONED = Pattern.compile("(?i).*(?::|\\d ?[ap]\\.?m).*(?:Z|UTC|GMT|]|[+-]\\d[\\d:]*)");
+    private static final Pattern ZONE_AFTER_CLOCK =
+            Pattern.compile("(?i)(:\\d\\d|[ T]\\d{6})(\\.\\d+)?\\s*([AP]M\\s*)?([+-]\\d|(?![AP]\\.?M|BC|AD)[a-z])");
     private static final Pattern IN_UTC = Pattern.compile("(?i).*:.*(?:Z|UTC|GMT|[+-]0[0:]*)");
 
     /** As likely a score, a ratio or a length in minutes. */
@@ -61,5 +63,10 @@ public final class Losses {
         return value instanceof Temporal time
                 && time.isSupported(ChronoField.NANO_OF_SECOND)
                 && time.get(ChronoField.NANO_OF_SECOND) % 1000 != 0;
+    }
+
+    /** Whether the text of a time has an offset or the name of a zone, also in a form that only a database reads. */
+    public static boolean hasZone(String text) {
+        return ZONE_AFTER_CLOCK.matcher(text).find() || ZONED.matcher(text).matches();
     }
 }

@@ -93,6 +93,7 @@ public final class ScalarType implements ColumnType {
     /** Whether a {@link TargetForm} decides which texts lose nothing. */
     private final boolean ofTarget;
 
+    private final boolean isDocument;
     private final Origin origin;
     private final int precision;
     private final int scale;
@@ -112,6 +113,7 @@ public final class ScalarType implements ColumnType {
         this.kind = KINDS.getOrDefault(javaClass, Kind.FORMATTED);
         Optional<TargetForm> form = column == null ? Optional.empty() : TargetForm.of(column.pattern());
         this.ofTarget = form.isPresent();
+        this.isDocument = ofTarget && column.pattern().equals(TargetForm.DOCUMENT);
         this.pattern = column == null || ofTarget ? "" : column.pattern();
         this.isKey = isKey;
         this.strict = column != null && column.strict();
@@ -136,6 +138,7 @@ public final class ScalarType implements ColumnType {
         this.isKey = other.isKey;
         this.strict = other.strict;
         this.ofTarget = other.ofTarget;
+        this.isDocument = other.isDocument;
         this.origin = other.origin;
         this.parser = other.parser;
         this.typedParser = other.typedParser;
@@ -188,6 +191,11 @@ public final class ScalarType implements ColumnType {
         return origin == Origin.INFERENCE;
     }
 
+    /** See {@link TargetForm#DOCUMENT}. */
+    public boolean isDocument() {
+        return isDocument;
+    }
+
     /** Whether an author has declared it, in a record, a bean or a data class. */
     public boolean isOfRecord() {
         return origin == Origin.RECORD;
@@ -211,7 +219,7 @@ public final class ScalarType implements ColumnType {
     }
 
     /**
-     * Reads a value from text in any form that has one meaning; bytes are in Base64, and enums go by name. Returns null
+     * Reads a value from text in any form that has one meaning; bytes are in Base64 or as {@code \x01ff}, and enums go by name. Returns null
      * for NA and its kin, if the type is a nullable one that cannot mean them as words.
      */
     public Object parse(String text) {

@@ -1,5 +1,8 @@
 package io.rondo.formats.row;
 
+import java.util.List;
+import java.util.HexFormat;
+import java.util.Optional;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.Utf8;
 import java.nio.ByteBuffer;
@@ -112,5 +115,21 @@ public final class StoredValues {
             }
             i += Character.charCount(point);
         }
+    }
+
+    /** The bytes of a text as PostgreSQL prints them, such as {@code \x01ff}; empty for any other text. */
+    public static Optional<byte[]> hex(String text) {
+        boolean fits = text.startsWith("\\x")
+                && text.length() % 2 == 0
+                && text.chars().skip(2).allMatch(HexFormat::isHexDigit);
+        return fits ? Optional.of(HexFormat.of().parseHex(text, 2, text.length())) : Optional.empty();
+    }
+
+    /** The bytes for a text that {@link #hex} reads, also within a list. Any other value stays as it is. */
+    public static Object withoutHex(Object value) {
+        if (value instanceof List<?> elements) {
+            return elements.stream().map(StoredValues::withoutHex).toList();
+        }
+        return value instanceof String text ? hex(text).map(Object.class::cast).orElse(text) : value;
     }
 }

@@ -19,6 +19,9 @@ import java.util.regex.Pattern;
  * @param infinite whether dates and timestamps may be "infinity" and "-infinity", and decimals also "NaN"
  */
 public record TargetForm(boolean asInSql, boolean infinite) {
+    /** In the place of a String's pattern: the text is JSON. From a file of JSON it is the value as it stands, with its quotes. */
+    public static final String DOCUMENT = "<target json>";
+
     private static final String START = "<target";
     private static final Pattern FRACTION_OR_GROUP = Pattern.compile("[+-]?\\d+,\\d{3}");
     private static final Pattern INFINITY = Pattern.compile("(?i)[+-]?infinity");

@@ -1,5 +1,7 @@
 package io.rondo.formats.table;
 
+import java.util.function.Predicate;
+import io.rondo.formats.preview.Examples;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
@@ -34,7 +36,12 @@ public final class FileTable {
             "(?i)(\\.(csv|tsv|psv|tbl|txt|dat|jsonl?|ndjson|avro|parquet|orc|xls[xm]|gz|bz2|zst|xz|zip|lz4|snappy))+$"
                     + "|^(part-|[^=]*=).*|^[*?]+[-_]?|[-_.]?([*?]+|\\[.*?]|\\{.*?})");
 
+    private static final int ROWS_FOR_HEADER = 20;
+
     private FileTable() {}
+
+    /** A table of files, and what its sample has shown. */
+    public record Found(Table table, FileFormat format, Examples examples) {}
 
     /**
      * Looks at the files, with the storages of this thread's job. Refuses those of which a column would be lost.
@@ -48,6 +55,19 @@ public final class FileTable {
             String sheet,
             Map<String, String> settings,
             Consumer<Note> notes)
+            throws IOException {
+        return survey(path, format, sample, sheet, settings, notes, file -> false).table();
+    }
+
+    /** @param isRead the files that the job will leave out. They are opened only for the sample, and so add no column. */
+    public static Found survey(
+            String path,
+            Optional<FileFormat> format,
+            OptionalInt sample,
+            String sheet,
+            Map<String, String> settings,
+            Consumer<Note> notes,
+            Predicate<FileSlice> isRead)
             throws IOException {
         Function<String, Storage> storages = storages();
         List<FileSlice> files = files(path, settings);
@@ -79,18 +99,32 @@ public final class FileTable {
                 opener,
                 new Preview.Request(path, Optional.of(preview.format()), options, 0, sample, sheet, true));
         for (FileSlice file : files.subList(found.files(), files.size())) {
-            later.add(file);
+            if (!isRead.test(file)) {
+ later.add(file);
+}
         }
         // Even if the sample has all rows, the job may read files that it has not seen.
-        return new Table(
+        var table = new Table(
                 nameOf(path),
                 Shapes.lossless(later.schema(), type -> found.guessed() && type != String.class),
                 List.of(),
                 found.layout().words());
+        return new Found(table, preview.format(), found.examples());
     }
 
     /** The columns that the newest of a directory's files declares. Empty without files, or if their format declares none. */
     public static Optional<Schema> declaredColumns(String directory) throws IOException {
+        return newest(directory, "parquet|avro")
+                .filter(found -> !found.guessed())
+                .map(found -> Shapes.schemaOf(found.columns().members()));
+    }
+
+    /** The header of the newest of a directory's files of CSV; empty without such a file. */
+    public static List<String> header(String directory) throws IOException {
+        return newest(directory, "csv|tsv").map(found -> found.columns().names()).orElse(List.of());
+    }
+
+    private static Optional<Preview.Findings> newest(String directory, String suffixes) throws IOException {
         String uri = uri(directory);
         Storage storage = storages().apply(uri);
         if (storage.stat(uri).filter(Storage.Entry::directory).isEmpty()) {
@@ -98,7 +132,7 @@ public final class FileTable {
         }
         Optional<Storage.Entry> last = storage.list(uri).stream()
                 .filter(entry -> !entry.directory() && entry.length() > 0)
-                .filter(entry -> storage.name(entry).matches("[^_.].*\\.(parquet|avro)"))
+                .filter(entry -> storage.name(entry).matches("[^_.].*\\.(" + suffixes + ")"))
                 .max(Comparator.comparingLong(Storage.Entry::modifiedMillis).thenComparing(Storage.Entry::uri));
         if (last.isEmpty()) {
             return Optional.empty();
@@ -107,10 +141,8 @@ public final class FileTable {
         Preview preview = Preview.of(
                 List.of(new FileSlice(file.uri(), file.identity(), 0, file.length(), file.length(), List.of())),
                 storage::open,
-                new Preview.Request(directory, Optional.empty(), "", 0, OptionalInt.empty(), "", true));
-        return Optional.of(preview.findings())
-                .filter(found -> !found.guessed())
-                .map(found -> Shapes.schemaOf(found.columns().members()));
+                new Preview.Request(directory, Optional.empty(), "", 0, OptionalInt.of(ROWS_FOR_HEADER), "", true));
+        return Optional.of(preview.findings());
     }
 
     /** Stands for a path without files, in a job that is planned but must read nothing. */

@@ -40,6 +40,7 @@ final class LaterFiles {
                 && !Shapes.twins(schema.members(), own.columns().members()).isEmpty()) {
             schema = Shapes.withMembers(
                     schema, Shapes.extended(schema.members(), own.columns().members(), true));
+            sample.examples().addColumnsOf(own.examples());
             if (!sample.guessed()) {
                 return;
             }

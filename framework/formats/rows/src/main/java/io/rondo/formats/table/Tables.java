@@ -1,5 +1,7 @@
 package io.rondo.formats.table;
 
+import java.util.function.UnaryOperator;
+import java.time.ZoneId;
 import io.rondo.api.DoNotImplement;
 import io.rondo.api.Internal;
 import io.rondo.api.io.Sink;
@@ -47,6 +49,57 @@ public interface Tables {
         return replace(table);
     }
 
+    /** Replaces the table's rows, and changes none of its columns. */
+    @Internal
+    default Sink<Object, Row> replaceRows(Table table) {
+        throw new UnsupportedOperationException(this + " cannot replace only the rows of a table.");
+    }
+
+    /**
+     * The same tables, whose sinks read some values otherwise.
+     *
+     * @param zone that of the times without one, in columns that have zones
+     * @param ofFiles whether a text such as {@code \x01ff} stands for bytes in a binary column
+     */
+    @Internal
+    default Tables loading(ZoneId zone, boolean ofFiles) {
+        return this;
+    }
+
+    /** The name of the database's time zone; empty if that is UTC, or it has none. */
+    @Internal
+    default Optional<String> timeZone() throws Exception {
+        return Optional.empty();
+    }
+
+    /** Whether one of the texts is a time that the database reads, and Rondo does not. */
+    @Internal
+    default boolean readsOtherTime(List<String> texts) throws Exception {
+        return false;
+    }
+
+    /**
+     * Turns a value into the instant that a sink would store for it, and leaves one that is no time. For one thread.
+     *
+     * @param zoned whether the column has a zone
+     */
+    @Internal
+    default UnaryOperator<Object> timesAsStored(boolean zoned) {
+        return UnaryOperator.identity();
+    }
+
+    /** Whether a table has a constraint or a default, which shows that a person has designed it. */
+    @Internal
+    default boolean hasRules(String table) throws Exception {
+        return false;
+    }
+
+    /** The {@linkplain #declaredTypes type} of a new column for JSON, unless that is the one for text. */
+    @Internal
+    default Optional<String> documentType() {
+        return Optional.empty();
+    }
+
     /** For each table, the types of its columns by their names, in a form that only this integration reads. */
     @Internal
     default List<Map<String, String>> declaredTypes(List<String> names) throws Exception {
@@ -59,7 +112,10 @@ public interface Tables {
         return name;
     }
 
-    /** The types as which text must be read for a table. A column that takes any text as it is may be left out. */
+    /**
+     * The types as which text must be read for a table. A column that takes any text as it is may be left out. One for JSON has
+     * the pattern {@link io.rondo.formats.row.TargetForm#DOCUMENT}.
+     */
     @Internal
     default Schema typesOf(String table) throws Exception {
         return describe(List.of(table)).get(0).schema();

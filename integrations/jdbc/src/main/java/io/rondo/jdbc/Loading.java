@@ -1,0 +1,52 @@
+package io.rondo.jdbc;
+
+import io.rondo.formats.row.ListType;
+import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.row.StoredValues;
+import java.sql.SQLException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.function.UnaryOperator;
+
+/**
+ * How a sink reads the values of rows without a record. The author of a record has chosen its classes, and may know the server's settings.
+ *
+ * @param zone that of the times without one, in columns that have zones
+ * @param ofFiles whether a text such as {@code \x01ff} stands for bytes in a binary column
+ */
+record Loading(ZoneId zone, boolean ofFiles) {
+    static final Loading USUAL = new Loading(ZoneOffset.UTC, false);
+
+    UnaryOperator<Object> encoder(Server server, String table, StagingTable.Column column, ColumnType component)
+            throws SQLException {
+        SqlType type = column.type();
+        UnaryOperator<Object> encoder = server.encoder(type, component);
+        ColumnType element = type.array() && component instanceof ListType list ? list.element() : component;
+        if (!(element instanceof ScalarType scalar) || scalar.isOfRecord()) {
+            return encoder;
+        }
+        boolean isText = scalar.javaClass() == String.class;
+        ZoneId local = ExactTimes.isZoned(type) ? zone : ZoneOffset.UTC;
+        if (ExactTimes.hasDate(type) && !type.array() && (isText || !local.equals(ZoneOffset.UTC))) {
+            return value -> encoder.apply(ExactTimes.meant(value, local));
+        } else if (isText && ofFiles && type.array() == (component instanceof ListType) && isBinary(server, table, column)) {
+            return value -> encoder.apply(StoredValues.withoutHex(value));
+        }
+        return encoder;
+    }
+
+    /** In SQLite, a BLOB has the affinity of a column without a type. */
+    private static boolean isBinary(Server server, String table, StagingTable.Column column) throws SQLException {
+        if (server.session.dialect() != Dialect.SQLITE) {
+            return column.type().kind().matches("bytea|(var)?binary|(tiny|medium|long)?blob");
+        }
+        return column.type().name().isEmpty()
+                && Clause.of("PRAGMA table_info(" + table + ")")
+                        .query(
+                                server.session,
+                                row -> server.quoted(row.getString("name")).equals(column.quoted())
+                                        && row.getString("type").equalsIgnoreCase("blob"))
+                        .contains(true);
+    }
+}

@@ -1,0 +1,293 @@
+package io.rondo.tests.jdbc;
+
+import java.nio.file.Path;
+import jdk.jfr.consumer.RecordingFile;
+import jdk.jfr.Recording;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rondo.tests.jdbc.Databases.Kind;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The values of a file arrive as it means them, and a wrong file harms no table. */
+@Tag("own-jvm")
+@Tag("full")
+class CopyValuesTest extends CopyCommands {
+    private static final String LAKE = "iceberg:jdbc:sqlite:@lake.db --warehouse @lake --to-schema s";
+
+    private static List<String> rows(Kind kind, String query) throws Exception {
+        return databases.client(kind, query + ";");
+    }
+
+    private static String into(Kind kind, String table) throws Exception {
+        return databases.url(kind) + " --as " + table;
+    }
+
+    /** @param lines with apostrophes for quotes */
+    private JsonNode loadJson(int exit, String words, String... lines) throws Exception {
+        Files.writeString(directory.resolve("in.jsonl"), String.join("\n", lines).replace('\'', '"') + "\n");
+        return copy(exit, "@in.jsonl " + words);
+    }
+
+    private static String failure(JsonNode document) {
+        return document.at("/failure/message").asText();
+    }
+
+    @Test
+    void timesThatOnlyTheServerReadsAreStoredAndOthersAreStillSetAside() throws Exception {
+        sql(Kind.POSTGRES, "CREATE TABLE events (id int, seen timestamptz, day date)");
+        String good = """
+                id,seen,day
+                1,2024-03-05 10:20:30.5 CET,05-MAR-24
+                2,2024-03-05 10:20:30.5 Europe/Paris,5th March 2024
+                3,Tue Mar 05 09:20:30.5 UTC 2024,2024-03-05
+                4,20240305 092030.5,05.03.2024
+                """;
+        String into = into(Kind.POSTGRES, "events") + " --append";
+        JsonNode run = load(0, good + "5,soon,\n6,2024-02-30 10:00 CET,\n7,N/A,\n8,,01/04/2024\n", into + " --rejects @bad");
+        assertEquals(4, run.path("rejects").asInt());
+        assertEquals(
+                List.of("2024-03-05 09:20:30.5+00\t2024-03-05\t4"),
+                rows(Kind.POSTGRES, "SELECT seen, day, count(*) FROM events GROUP BY 1, 2"));
+        load(0, good, into + " --compare --connections 1");
+        load(1, good.replace("30.5 CET", "30.5 EET"), into + " --compare");
+        load(2, "id,seen\n9,2024-02-30 10:00\n", into);
+        load(0, "id,seen\n9,\n10,2024-03-05 10:00 CET\n", into + " --sample 1");
+    }
+
+    @Test
+    void mariaDbReadsItsOwnFormsOfTimes() throws Exception {
+        sql(Kind.MARIADB, "CREATE TABLE events (id int, seen datetime)");
+        load(0, "id,seen\n1,2024-03-05 10.20.30\n2,2024-03-05 10:20:30 or so\n3,5 kg\n", into(Kind.MARIADB, "events") + " --append --rejects @bad");
+        assertEquals(List.of("1\t2024-03-05 10:20:30"), rows(Kind.MARIADB, "SELECT * FROM events"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "MARIADB"})
+    void timesWithoutAZoneAreInUtcOrInThatOfTheOption(Kind kind) throws Exception {
+        boolean postgres = kind == Kind.POSTGRES;
+        sql(kind, "CREATE TABLE sales (id int, sold %1$s, mixed %1$s, wall %2$s)"
+                .formatted(postgres ? "timestamptz" : "timestamp NULL", postgres ? "timestamp" : "datetime"));
+        String csv = """
+                id,sold,mixed,wall
+                1,2024-05-01 23:30:00,2024-05-01 23:30:00,2024-05-01 23:30:00
+                2,2024-10-27 02:30:00,2024-05-01 23:30:00+03:00,
+                """;
+        String into = into(kind, "sales") + " --replace-rows";
+        load(0, csv, into);
+        assertEquals(List.of(), said);
+        sql(kind, postgres ? "ALTER ROLE etl SET timezone = 'Europe/Berlin'" : "SET GLOBAL time_zone = '+02:00'");
+        try {
+            load(0, csv, into + " --fail-on-warning");
+            assertSaid("The times in sold, mixed of in have no zone, and are taken as UTC");
+            String advice = postgres ? "--time-zone Europe/Berlin" : "--time-zone +02:00";
+            assertSaid(advice);
+            load(1, csv, into + " --compare " + advice);
+            load(0, csv, into + " " + advice);
+            assertEquals(List.of(), said);
+            assertEquals(
+                    List.of(
+                            "2024-05-01 21:30:00\t2024-05-01 21:30:00\t2024-05-01 23:30:00",
+                            "2024-10-27 0" + (postgres ? 1 : 0) + ":30:00\t2024-05-01 20:30:00\tNULL"),
+                    rows(kind, "SELECT sold, mixed, wall FROM sales ORDER BY id").stream()
+                            .map(row -> row.replace("+00", ""))
+                            .toList());
+            load(0, csv, into + " --compare " + advice);
+            load(1, csv, into + " --compare");
+            assertSaid("taken as UTC");
+
+            load(0, "id,sold\n1,2024-05-01 23:30:00\n", "@sales.parquet");
+            copy(0, "@sales.parquet " + into);
+            assertSaid("The times in sold of sales have no zone");
+            copy(0, "@sales.parquet " + into + " " + advice);
+            assertThat(rows(kind, "SELECT sold FROM sales").get(0)).startsWith("2024-05-01 21:30:00");
+        } finally {
+            sql(kind, postgres ? "ALTER ROLE etl RESET timezone" : "SET GLOBAL time_zone = '+00:00'");
+        }
+        assertThat(failure(load(2, csv, into + " --time-zone CET"))).contains("Europe/Berlin");
+        assertThat(failure(load(2, csv, into + " --time-zone +02:00 --type sold=Instant"))).contains("LocalDateTime");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void documentsArriveUntouched(Kind kind) throws Exception {
+        sql(kind, "CREATE TABLE docs (id int, payload json, mixed json, words json, wrapped json)");
+        String[] lines = {
+            "{'id':1,'payload':{'ref':7,'n':1.50},'mixed':'7','words':'31/03/2024','wrapped':'{\\'a\\':1}'}",
+            "{'id':2,'payload':{'due':'25/03/2024','ref':'A7','at':'01/02/2024'},'mixed':[1,'a'],'words':'25/03/2024','wrapped':'[2]'}"
+        };
+        List<String> payloads = List.of("{\"ref\":7,\"n\":1.50}", "{\"due\":\"25/03/2024\",\"ref\":\"A7\",\"at\":\"01/02/2024\"}");
+        String into = into(kind, "docs") + " --append --fail-on-warning";
+        loadJson(0, into, lines);
+        assertEquals(List.of(), said);
+        assertEquals(payloads, rows(kind, "SELECT payload FROM docs ORDER BY id"));
+        assertEquals(
+                List.of("\"7\"\t\"31/03/2024\"\t{\"a\":1}", "[1,\"a\"]\t\"25/03/2024\"\t[2]"),
+                rows(kind, "SELECT mixed, words, wrapped FROM docs ORDER BY id"));
+        loadJson(0, into + " --compare", lines);
+        sql(kind, "UPDATE docs SET payload = '{\"n\": 1.5, \"ref\": 7}' WHERE id = 1");
+        loadJson(0, into + " --compare", lines);
+        sql(kind, "UPDATE docs SET payload = '{\"n\": 1.5, \"ref\": \"7\"}' WHERE id = 1");
+        loadJson(1, into + " --compare", lines);
+
+        String fresh = into(kind, "new_docs") + " --append";
+        assertEquals(loadJson(0, fresh, lines).path("tables"), loadJson(0, fresh, lines).path("tables"));
+        assertEquals(
+                List.of(kind == Kind.POSTGRES ? "{\"n\": 1.50, \"ref\": 7}" : payloads.get(0)),
+                rows(kind, "SELECT DISTINCT payload FROM new_docs WHERE id = 1"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void bytesAreDecodedOrNamed(Kind kind) throws Exception {
+        sql(kind, "CREATE TABLE files (id int, hash " + (kind == Kind.POSTGRES ? "bytea" : "blob") + ")");
+        String hex = "SELECT " + (kind == Kind.POSTGRES ? "encode(hash, 'hex')" : "lower(hex(hash))") + " FROM files ORDER BY id";
+        String into = into(kind, "files") + " --replace-rows --fail-on-warning";
+        String csv = "id,hash\n1,\\x01ff02\n2,test\n";
+        assertThat(load(0, csv, into).path("warnings")).isEmpty();
+        assertEquals(List.of("01ff02", "74657374"), rows(kind, hex));
+        load(0, csv, into + " --compare");
+        load(0, csv, "jdbc:sqlite:@texts.db");
+        copy(0, "jdbc:sqlite:@texts.db " + into);
+        assertEquals("5c78303166663032", rows(kind, hex).get(0));
+        load(1, csv, into + " --compare");
+
+        csv = "id,hash\n1,Af8C\n";
+        assertThat(load(0, csv, into).at("/warnings/0").asText()).contains("Base64", "--type 'hash=byte[]'");
+        assertEquals(List.of("41663843"), rows(kind, hex));
+        assertThat(load(0, csv, into + " --compare").path("warnings")).hasSize(1);
+        assertThat(load(0, csv, into + " --type hash=String").path("warnings")).isEmpty();
+        assertThat(load(0, csv + "2,\\x03\n", into + " --type hash=byte[]").path("warnings")).isEmpty();
+        assertEquals(List.of("01ff02", "03"), rows(kind, hex));
+    }
+
+    @Test
+    void theNullsAndEscapesOfAnExportAreNamed() throws Exception {
+        sql(Kind.SQLITE, "CREATE TABLE notes (id int, who text, what text)");
+        String into = into(Kind.SQLITE, "notes") + " --replace-rows --fail-on-warning";
+        String tsv = "id\twho\twhat\n1\tNULL\ta\\\\b\n2\tann\tc\n";
+        load(0, tsv, into);
+        assertSaid("in the column who. If it means null, give -D rondo.csv=null=NULL.");
+        assertSaid("in the column what. If they are escapes");
+        load(0, tsv, into + " -D rondo.csv=null=NULL -D rondo.csv=backslash-escapes");
+        assertEquals(List.of(), said);
+        assertEquals(List.of("a\\b"), rows(Kind.SQLITE, "SELECT what FROM notes WHERE who IS NULL"));
+    }
+
+    @Test
+    void rejectsAreKeptFromDayToDayAndAWarningSaysIfNoRowIsGood() throws Exception {
+        sql(Kind.SQLITE, "CREATE TABLE dues (id int, n int NOT NULL)");
+        String into = into(Kind.SQLITE, "dues") + " --overwrite --rejects @bad --fail-on-warning";
+        assertThat(load(0, "id,n\n1,2\n2,x\n", into).path("warnings")).isEmpty();
+        String bad = "id,n\n3,y\n4,\n";
+        load(2, bad, into + " --fail-on-nothing-good");
+        assertEquals(List.of("1"), rows(Kind.SQLITE, "SELECT id FROM dues"));
+        assertThat(load(0, bad, into).at("/warnings/0").asText()).contains("set aside", "--fail-on-nothing-good");
+        assertEquals(3, copy(0, "@bad @all.csv").at("/tables/0/rows").asInt());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFileWithoutAColumnOfItsTableIsNamed(Kind kind) throws Exception {
+        int number = 0;
+        for (String rule : List.of("NOT NULL", "UNIQUE", "DEFAULT 1", "CHECK (price > 0)", "")) {
+            String table = "prices" + number++;
+            sql(kind, "CREATE TABLE " + table + " (price int " + rule + "); INSERT INTO " + table + " VALUES (2)");
+            String into = into(kind, table) + " --fail-on-warning ";
+            if (rule.isEmpty()) {
+                assertThat(failure(loadJson(2, into + "--append", "{'error':'busy'}"))).contains("none of the columns");
+                assertThat(failure(loadJson(2, into + "--replace-rows", "{'error':'busy'}"))).contains("no column error");
+            }
+            loadJson(rule.isEmpty() ? 0 : 2, into + "--overwrite", "{'error':'busy'}");
+            assertSaid("so --overwrite drops all its columns");
+            assertEquals(List.of(rule.isEmpty() ? "busy" : "2"), rows(kind, "SELECT * FROM " + table));
+        }
+        loadJson(0, into(kind, "prices2") + " --overwrite", "{'error':'busy'}");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void replacingRowsKeepsColumnsDefaultsAndKeys(Kind kind) throws Exception {
+        String key =
+                switch (kind) {
+                    case POSTGRES -> "serial PRIMARY KEY";
+                    case MARIADB -> "int AUTO_INCREMENT PRIMARY KEY";
+                    case SQLITE -> "integer PRIMARY KEY";
+                };
+        sql(kind, "CREATE TABLE stock (id " + key + ", item varchar(9) UNIQUE, n int DEFAULT 7); INSERT INTO stock (item) VALUES ('old')");
+        String into = into(kind, "stock");
+        assertThat(failure(load(2, "item,n\ntea,1\n", into + " --overwrite"))).contains("--replace-rows");
+        loadJson(0, into + " --replace-rows", "{'item':'tea'}");
+        assertEquals(List.of(), said);
+        loadJson(1, into + " --replace-rows", "{'item':'a'}", "{'item':'a'}");
+        assertEquals(List.of("tea\t7"), rows(kind, "SELECT item, n FROM stock WHERE id > 0"));
+    }
+
+    @Test
+    void replacingRowsWorksInIcebergAndCreatesATable() throws Exception {
+        load(0, "id,n,word\n1,2,a\n", LAKE + " --replace-rows");
+        load(0, "id,n\n3,4\n", LAKE + " --replace-rows");
+        load(2, "id,n\n3,4.5\n", LAKE + " --replace-rows");
+        load(2, "id,other\n3,4\n", LAKE + " --replace-rows");
+        copy(0, "iceberg:jdbc:sqlite:@lake.db @all.csv --from-schema s");
+        assertEquals(List.of("id,n,word", "3,4,"), Files.readAllLines(directory.resolve("all.csv")));
+        load(0, "a,b\n3,4\n", LAKE + " --overwrite --fail-on-warning");
+        assertSaid("drops all its columns");
+        load(2, "id,n\n3,4\n", "@out --replace-rows");
+    }
+
+    @Test
+    void anIncrementalCopyOpensOnlyItsSampleAndTheNewFile() throws Exception {
+        Path inbox = Files.createDirectory(directory.resolve("in"));
+        for (int i = 1000; i < 2000; i++) {
+            Files.writeString(inbox.resolve(i + ".csv"), "id,word\n" + i + ",a\n");
+        }
+        String command = "@in @out --incremental @position";
+        assertEquals(1000, copy(0, command).at("/tables/0/rows").asInt());
+        Files.writeString(inbox.resolve("2000.csv"), "id,word,more\n2000,a,1\n");
+        try (var reads = new Recording()) {
+            reads.enable("jdk.FileRead").withoutThreshold().withoutStackTrace();
+            reads.start();
+            assertEquals(1, copy(0, command).at("/tables/0/rows").asInt());
+            reads.dump(directory.resolve("reads.jfr"));
+        }
+        assertSaid("it adds more");
+        assertThat(RecordingFile.readAllEvents(directory.resolve("reads.jfr")).stream()
+                        .map(read -> String.valueOf(read.getString("path")))
+                        .filter(path -> path.startsWith(inbox + "/"))
+                        .distinct())
+                .contains(inbox + "/2000.csv")
+                .hasSize(101);
+    }
+
+    /** The sample ends in the first file, so the second gives its column only to the first run. */
+    @ParameterizedTest
+    @ValueSource(strings = {"@out", "@out --format csv", "@out --format json", "jdbc:sqlite:@a.db", LAKE})
+    void aColumnOfAnOldFileStaysInTheTarget(String target) throws Exception {
+        Files.createDirectory(directory.resolve("in"));
+        String command = "@in --incremental @position --sample 1 --fail-on-warning " + target;
+        Files.writeString(directory.resolve("in/1.csv"), "id,n\n1,1\n2,2\n");
+        Files.writeString(directory.resolve("in/2.csv"), "id,n,tip\n3,3,a\n");
+        copy(0, command);
+        Files.writeString(directory.resolve("in/3.csv"), "id,n\n4,4\n");
+        assertEquals(1, copy(0, command).at("/tables/0/rows").asInt());
+        Files.writeString(directory.resolve("in/4.csv"), "id,n,tip\n5,5,b\n");
+        assertEquals(1, copy(0, command).at("/tables/0/rows").asInt());
+    }
+
+    @Test
+    void tooManyColumnsAreNamed() throws Exception {
+        StringBuilder header = new StringBuilder("c");
+        for (int i = 0; i < 1000; i++) {
+            header.append(",c").append(i);
+        }
+        assertThat(failure(load(2, header + "\n1" + ",1".repeat(1000) + "\n", "@wide"))).contains("1001 columns, and the limit is 1000");
+    }
+}
