@@ -38,6 +38,7 @@ final class CommandList {
             foreign("new-job", "makes a Maven project for a job, with tests", "--update"),
             parsed("recover", "finishes or undoes a run that died without a cluster", RecoverCommand::new),
             parsed("position", "shows or changes how far incremental inputs have been read", PositionCommand::new),
+            parsed("run-ids", "lists the run ids that a directory or table remembers", RunIdsCommand::new),
             parsed("maintain", "compacts an Iceberg table and expires its snapshots", MaintainCommand::new),
             parsed("jobs", "lists, shows and kills jobs; manages workers and queues", JobsCommand::new),
             foreign("fs", "reads and writes files of the store, with Hadoop's shell", FILE_SYSTEM_FLAGS),

@@ -58,6 +58,7 @@ public final class CopyCommand extends Command {
             "libjars",
             "queue",
             "run-id",
+            "reused-id",
             "rejects",
             "max-rejects",
             "fail-on-warning",

@@ -25,6 +25,7 @@ final class HadoopMain {
             Map.entry("overwrite", "Remove the output first."),
             Map.entry("append", OWN_OUTPUT),
             Map.entry("run-id", OWN_OUTPUT),
+            Map.entry("reused-id", OWN_OUTPUT),
             Map.entry("overwrite-partitions", OWN_OUTPUT),
             Map.entry("rejects", OWN_INPUT),
             Map.entry("max-rejects", OWN_INPUT),

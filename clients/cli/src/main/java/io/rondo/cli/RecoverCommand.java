@@ -145,7 +145,7 @@ final class RecoverCommand extends Command {
         }
     }
 
-    private static RunSites sites() {
+    static RunSites sites() {
         return new RunSites(Storages.withoutStore()::of, Settings.load(Settings.file(), Map.of()), Clock.SYSTEM);
     }
 
@@ -205,18 +205,26 @@ final class RecoverCommand extends Command {
     /** A sink into the database or the Iceberg table that begins at this argument. */
     private static Sinks tablesAt(CommandLine line, int index, FetchedFiles fetched) {
         List<String> words = line.getArgList();
-        List<String> arguments = new ArrayList<>(List.of(words.get(index)));
-        if (words.get(index).startsWith(Location.ICEBERG)) {
-            Matcher name = TABLE_NAME.matcher(index + 1 < words.size() ? words.get(index + 1) : "");
-            if (!name.matches()) {
-                throw new UsageException(
-                        "Name the table after its catalog, as in iceberg:https://host/catalog shop.orders.", null);
-            }
+        boolean named = wordsOf(words.get(index)) > 1 && index + 1 < words.size();
+        return tablesAt(line, index, named ? words.get(index + 1) : "any", fetched);
+    }
+
+    /** @param table with its namespace, or perhaps with its schema */
+    static Sinks tablesAt(CommandLine line, int index, String table, FetchedFiles fetched) {
+        String address = line.getArgList().get(index);
+        List<String> arguments = new ArrayList<>(List.of(address));
+        Matcher name = TABLE_NAME.matcher(table);
+        if (name.matches()) {
             arguments.add(name.group(2).replace("`", ""));
             arguments.add("--schema=" + name.group(1));
-            arguments.addAll(CopyOptions.words(line, CopyOptions.ofCatalog()));
+        } else if (address.startsWith(Location.ICEBERG)) {
+            throw new UsageException(
+                    "Name the table after its catalog, as in iceberg:https://host/catalog shop.orders.", null);
         } else {
-            arguments.add("any");
+            arguments.add(table);
+        }
+        if (address.startsWith(Location.ICEBERG)) {
+            arguments.addAll(CopyOptions.words(line, CopyOptions.ofCatalog()));
         }
         return Sinks.load(fetched.of(line, "libjars"), AnyTable.class.getName(), arguments);
     }

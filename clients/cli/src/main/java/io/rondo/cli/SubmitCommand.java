@@ -130,6 +130,10 @@ public final class SubmitCommand extends Command {
         options.addOption(option("overwrite-partitions", null, "replace only the partitions that the job writes to"));
         options.addOption(option(
                 "run-id", "ID", "the same for all tries of one load: once it has committed, a retry changes nothing"));
+        options.addOption(option(
+                "reused-id",
+                "warn|fail|load",
+                "what to do if the id has committed other files, or the target has lost its rows since"));
         options.addOption(
                 option("incremental", "PATH", "read only new files, and keep the list of those read at this path"));
         options.addOption(
@@ -361,6 +365,9 @@ public final class SubmitCommand extends Command {
                 throw new UsageException("--run-id needs an id that is not empty.", null);
             }
             engine.put(SettingKey.RUN_ID.key(), line.getOptionValue("run-id"));
+        }
+        if (line.hasOption("reused-id")) {
+            engine.put(SettingKey.REUSED_ID.key(), line.getOptionValue("reused-id"));
         }
         if (line.hasOption("rejects")) {
             engine.put(SettingKey.REJECTS.key(), line.getOptionValue("rejects"));

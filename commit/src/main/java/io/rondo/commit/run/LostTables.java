@@ -2,6 +2,7 @@ package io.rondo.commit.run;
 
 import io.rondo.commit.output.ClusterClaim;
 import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.planned.io.IdClaims;
 import io.rondo.engine.planned.io.PendingCommit.Progress;
 import io.rondo.engine.planned.io.PendingTables;
 import io.rondo.engine.planned.io.RunLedger;
@@ -60,7 +61,8 @@ record LostTables(RunSites sites, Sinks program, RunLedger ledger, String job, P
             Optional<PendingTables> now = read(); // it is empty if the target was named twice
             if (now.isPresent()) {
                 Progress progress = now.get().progress();
-                ledger.settleClaim(job, progress == Progress.COMMITTED || (committed && progress == Progress.EMPTY));
+                IdClaims.settleAny(
+                        ledger, job, progress == Progress.COMMITTED || (committed && progress == Progress.EMPTY));
                 now.get().abandon();
             }
         });

@@ -7,6 +7,9 @@ import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.job.PlanningListener;
+import io.rondo.engine.planned.load.Evidence;
+import io.rondo.engine.planned.load.Evidence.DeadRun;
+import io.rondo.engine.planned.load.Verdict;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.reject.RejectingFormat;
@@ -17,6 +20,7 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -95,24 +99,34 @@ public final class RunStart implements PlanningListener {
         }
     }
 
-    /**
-     * The end of the dead run that this one would repeat, if that had committed. Running again would then refuse its
-     * directories, or give its sinks all records twice. A job that only mirrors tables or overwrites directories
-     * does run again, which does no harm, since a source may have other records in the same splits; but not if it reads
-     * one of them, which it would change twice.
-     */
+    /** The end of the dead run that this one would repeat, if that had committed. Throws if the job is refused. */
     public Optional<JobStatus> done(JobSubmission submission) {
-        Optional<JobStatus> done = repeated(submission);
-        // No sooner: if planning fails, the next try must still find the commit.
-        if (done.isPresent()) {
-            lastStep.execute(recovery::forgetFinished);
-        } else {
-            if (!incremental && plan.runId().isEmpty()) {
-                checkRepeatedAppend(submission);
-            }
-            recovery.forgetFinished();
+        Optional<Recovered> same = finished.stream()
+                .filter(recovered -> repeats(submission, recovered.run()))
+                .findFirst();
+        boolean repeatable = same.isPresent() && isRepeatable(submission);
+        List<DeadRun> dead = new ArrayList<>();
+        for (RunRecord run : Stream.concat(
+                        recovery.published().stream(),
+                        recovery.publishedEarlier().stream().filter(run -> mayHaveSameRows(submission, run)))
+                .toList()) {
+            dead.add(new DeadRun(
+                    same.filter(recovered -> recovered.run().equals(run)).isPresent(),
+                    appendsAfter(run, submission),
+                    mayHaveSameRows(submission, run),
+                    Recovery.commandAt(run.place())));
         }
-        return done;
+        Verdict verdict = Verdict.of(Evidence.of(plan.runId(), incremental).withDeadRuns(dead, repeatable));
+        // Forgotten no sooner: if planning fails, the next try must still find the commit.
+        if (verdict.isDoneOrThrow()) {
+            lastStep.execute(recovery::forgetFinished);
+            return same.map(recovered -> succeeded(recovered, submission, verdict.reason()));
+        }
+        if (verdict.doubtful()) {
+            LOG.warn("{}", verdict.reason());
+        }
+        recovery.forgetFinished();
+        return Optional.empty();
     }
 
     /** Whether the recovery has met a committed run whose success nobody has reported. */
@@ -120,22 +134,15 @@ public final class RunStart implements PlanningListener {
         return !recovery.published().isEmpty() || !recovery.publishedEarlier().isEmpty();
     }
 
-    private Optional<JobStatus> repeated(JobSubmission submission) {
-        if (incremental || !plan.runId().isEmpty()) {
-            return Optional.empty(); // its position or its id has told the planner what is new
-        }
-        if (finished.isEmpty()
-                || mirrors
-                || !readsOutput && submission.outputs().stream().allMatch(RunStart::replaces)) {
-            return Optional.empty();
-        }
-        if (sinks.groups().isEmpty() && !sites.allExist(results(submission))) {
-            return Optional.empty(); // what was removed since is wanted anew, as after any success
-        }
-        return finished.stream()
-                .filter(recovered -> repeats(submission, recovered.run()))
-                .findFirst()
-                .map(recovered -> succeeded(recovered, submission));
+    /**
+     * A job that only mirrors tables or overwrites directories should run again, since a source may have other records in the
+     * same splits; but not if it reads one of them, which it would change twice. What was removed since is wanted anew, as after
+     * any success.
+     */
+    private boolean isRepeatable(JobSubmission submission) {
+        return mirrors
+                || (!readsOutput && submission.outputs().stream().allMatch(RunStart::replaces))
+                || (sinks.groups().isEmpty() && !sites.allExist(results(submission)));
     }
 
     /** Rejects may go elsewhere in each try, as a log does. */
@@ -157,28 +164,13 @@ public final class RunStart implements PlanningListener {
         return submission.outputs().stream().filter(isRejects().negate()).toList();
     }
 
-    /** Only the user knows whether a run with another input is a second try, or has rows of its own. */
-    private void checkRepeatedAppend(JobSubmission submission) {
-        Predicate<RunRecord> refuses = run -> (submission.settings().containsKey(JobPlan.APPENDS_ONCE)
-                        || (submission.settings().containsKey(JobPlan.OPTIONAL_COLUMNS)
-                                && !run.fixed().containsKey(JobPlan.OPTIONAL_COLUMNS)))
-                && run.name().equals(submission.name());
-        List<RunRecord> runs = new ArrayList<>(recovery.published());
-        recovery.publishedEarlier().stream().filter(refuses).forEach(runs::add);
-        for (RunRecord run : runs) {
-            if (!appendsAfter(run, submission)) {
-                continue;
-            }
-            if (refuses.test(run)) {
-                throw RondoException.user(
-                        "output-exists",
-                        "The rows of a run that died after its commit are now in the target. This run may read the same"
-                                + " rows, so it has appended nothing. Before you append all rows once more, run "
-                                + Recovery.commandAt(run.place()) + ".");
-            }
-            LOG.warn("This run counts as another job than the recovered one, so it appends too."
-                    + " Rows that both have read will be there twice.");
-        }
+    /** A copy's source may have grown, and up to 0.5.0 the same copy had other arguments. */
+    private static boolean mayHaveSameRows(JobSubmission submission, RunRecord run) {
+        Map<String, String> settings = submission.settings();
+        return run.name().equals(submission.name())
+                && (settings.containsKey(JobPlan.APPENDS_ONCE)
+                        || (settings.containsKey(JobPlan.OPTIONAL_COLUMNS)
+                                && !run.fixed().containsKey(JobPlan.OPTIONAL_COLUMNS)));
     }
 
     private boolean appendsAfter(RunRecord run, JobSubmission submission) {
@@ -192,7 +184,7 @@ public final class RunStart implements PlanningListener {
         return output.overwrite() || output.kept() == Kept.OTHER_PARTITIONS;
     }
 
-    private static JobStatus succeeded(Recovered recovered, JobSubmission submission) {
+    private static JobStatus succeeded(Recovered recovered, JobSubmission submission, String note) {
         long now = System.currentTimeMillis();
         StageProgress none = new StageProgress(0, 0, 0, 1);
         return new JobStatus(
@@ -206,7 +198,7 @@ public final class RunStart implements PlanningListener {
                 none,
                 none,
                 null,
-                "The job is not run again: the recovered run had the same program, arguments and input.",
+                note,
                 recovered.counters());
     }
 

@@ -1,8 +1,13 @@
 package io.rondo.commit.run;
 
 import io.rondo.api.Reject;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
 import io.rondo.commit.run.RunRecord.SinkGroup;
 import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.planned.io.IdClaims;
 import io.rondo.engine.planned.io.Participant;
 import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.engine.planned.job.JobPlanner;
@@ -142,6 +147,18 @@ public final class Sinks implements AutoCloseable {
             Participant.of(plan, job).forEach(sink -> sink.clean(Long.MAX_VALUE, Optional.empty()));
             return null;
         });
+    }
+
+    /** Those that its tables remember. Throws USER {@code output-unusable} if one cannot be asked. */
+    public List<IdClaims.Load> loads(RunSites sites) {
+        JobStorages.Use storages = sites.useStorages();
+        try (storages) {
+            return call(() -> Participant.of(plan, "").stream()
+                    .flatMap(sink -> sink.loads().stream())
+                    .toList());
+        } catch (ConnectorFailure e) {
+            throw new RondoException(ErrorKind.USER, "output-unusable", "Cannot ask " + e.getMessage(), e);
+        }
     }
 
     boolean haveTables() {

@@ -35,6 +35,7 @@ final class DatabaseLedger implements ServerLedger {
     private static final int DEADLINE_SECONDS = 10;
 
     private static final int MAX_DEADLINE_SECONDS = 160;
+    private static final int KEYS_OF_CALL = 100;
 
     /** Begins each stored value, since PostgreSQL takes an empty comment for none. */
     private static final String PRESENT = "=";
@@ -118,7 +119,7 @@ final class DatabaseLedger implements ServerLedger {
         Map<String, Spellings> all = new HashMap<>();
         for (String table : tables) {
             if (!SqlWords.isUsualName(table)) {
-                all.put(table, new Spellings(List.of(SqlWords.unquoted(table)), List.of(SqlWords.unquoted(table))));
+                all.put(table, Spellings.of(SqlWords.unquoted(table)));
                 continue;
             }
             QualifiedName name = server.resolve(table);
@@ -126,7 +127,7 @@ final class DatabaseLedger implements ServerLedger {
             if (server.resolve(server.quoted(name.table())).equals(name)) {
                 names.add(name.table());
             }
-            all.put(table, new Spellings(qualified ? List.of(name.text()) : List.copyOf(names), List.copyOf(names)));
+            all.put(table, new Spellings(name.text(), qualified ? List.of(name.text()) : List.copyOf(names), List.copyOf(names)));
         }
         return all;
     }
@@ -151,6 +152,22 @@ final class DatabaseLedger implements ServerLedger {
     @Override
     public Optional<String> get(String key) throws IOException {
         return call(server -> valueIn(server.note(key, tables).get(Marker.Field.RECEIPTS)));
+    }
+
+    @Override
+    public Map<String, String> values(List<String> keys) throws IOException {
+        Map<String, String> values = new HashMap<>();
+        for (int from = 0; from < keys.size(); from += KEYS_OF_CALL) {
+            List<String> some = keys.subList(from, Math.min(keys.size(), from + KEYS_OF_CALL));
+            call(server -> {
+                for (String key : some) {
+                    valueIn(server.note(key, tables).get(Marker.Field.RECEIPTS))
+                            .ifPresent(value -> values.put(key, value));
+                }
+                return null;
+            });
+        }
+        return values;
     }
 
     private static Optional<String> valueIn(String stored) {

@@ -168,6 +168,13 @@ final class PostgresServer extends Server {
     }
 
     @Override
+    List<String> identity(String table) throws SQLException {
+        return rows("SELECT concat(oid, '/', to_regclass(" + literal(TableMarker.TABLE) + ")::oid), to_regclass("
+                        + literal(table) + ")::oid FROM pg_database WHERE datname = current_database()")
+                .get(0);
+    }
+
+    @Override
     Map<String, SqlType> columns(String table) throws SQLException {
         return columns(session, table);
     }

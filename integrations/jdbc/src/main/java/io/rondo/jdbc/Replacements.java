@@ -110,6 +110,15 @@ final class Replacements {
                 && covers(note(table).receipts(), change);
     }
 
+    /** When the last job began that has replaced all rows; 0 if the note does not tell. */
+    long lastOfAllRows(String table) throws SQLException {
+        return note(table).receipts().stream()
+                .filter(line -> line.endsWith(" " + ALL_ROWS))
+                .mapToLong(line -> Long.parseLong(line.split(" ", 2)[0]))
+                .max()
+                .orElse(0);
+    }
+
     private boolean covers(List<String> lines, Change change) {
         return !Collections.disjoint(later(lines), List.of(ALL_ROWS, RunLedger.digest(change.replaced())));
     }

@@ -154,6 +154,14 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
     /** The table that a name means here, or would mean once it is created. */
     abstract QualifiedName resolve(String table) throws SQLException;
 
+    /**
+     * Two words: one that changes when the whole database is restored, and one that also changes when this table is created
+     * anew. None if the database has nothing that outlasts its own maintenance.
+     */
+    List<String> identity(String table) throws SQLException {
+        return List.of();
+    }
+
     /** In their order, by their bare names. */
     abstract Map<String, SqlType> columns(String table) throws SQLException;
 

@@ -11,6 +11,7 @@ import io.rondo.engine.planned.io.Participant;
 import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.engine.planned.io.TrackedSink;
+import io.rondo.engine.planned.load.Evidence.Fate;
 import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
@@ -178,6 +179,24 @@ record TableSink<R>(Database database, String table, RowType<R> type, WriteMode 
         }
         return new State(
                 ((empty ? EMPTY : FILLED) + " " + commits).strip(), finding, !migration.isEmpty(), Optional.of(!empty));
+    }
+
+    @Override
+    public String mark(List<TrackedSink> group, String job) throws Exception {
+        try (Session session = database.connect();
+                Server server = Server.on(session, database.url(), job, "")) {
+            Marker marker =
+                    server.marker(((TableSink<?>) group.get(0)).staging(job).name(), List.of(table));
+            return new LoadMarks(server, table).of(staging(job), marker.receipts());
+        }
+    }
+
+    @Override
+    public Fate since(String mark) throws Exception {
+        try (Session session = database.connect();
+                Server server = Server.on(session, database.url(), "", "")) {
+            return new LoadMarks(server, table).since(mark);
+        }
     }
 
     /** A digest keeps the name within PostgreSQL's 63 bytes. */

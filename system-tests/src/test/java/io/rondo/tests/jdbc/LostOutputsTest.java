@@ -121,7 +121,7 @@ class LostOutputsTest {
                         .collect(plan -> plan.read(tableIn(path).read(Event.class)))
                         .size());
         for (Participant sink : sinks) {
-            assertEquals(inDatabase, sink.loadedTables().size(), "commits with the run id");
+            assertEquals(inDatabase, LostLoadsTest.loaded(sink), "commits with the run id");
             assertEquals(Map.of(), sink.ledger(false).orElseThrow().pendingCommits());
         }
         try (Stream<Path> files = Files.walk(directory)) {

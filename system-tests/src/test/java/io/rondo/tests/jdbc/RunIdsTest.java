@@ -115,6 +115,43 @@ class RunIdsTest {
     }
 
     @Test
+    void aClusterTellsAnotherInputFromARetry(MiniCluster cluster) throws Exception {
+        Path file = Files.writeString(directory.resolve("in"), "1\n");
+        String in = "file:" + file;
+        String url = url();
+        PortableProgram load = plan -> {
+            var events = plan.read(Text.lines(in)).map(line -> new Event(Long.parseLong(line)));
+            events.write(Text.values("rondo:/run-ids/reused").mode(SaveMode.APPEND));
+            events.write(Jdbc.database(url)
+                    .table("events", Event.class, WriteMode.append().creatingTable()));
+        };
+        Jobs strict = cluster.client().runId("a").setting("rondo.reused-id", "fail");
+        strict.run(load);
+        assertTrue(strict.run(load).nothingNew());
+        Files.writeString(file, "2\n");
+        assertEquals(
+                "run-id-reused",
+                assertThrows(JobFailed.class, () -> strict.run(load)).code());
+        assertFalse(strict.setting("rondo.reused-id", "load").run(load).nothingNew());
+        assertTrue(strict.run(load).nothingNew());
+        Files.delete(file);
+        assertTrue(strict.run(load).nothingNew(), "its input has been put away");
+        assertEquals(List.of(2L, 2L), List.of(lines(cluster.client(), "rondo:/run-ids/reused"), rows("events")));
+    }
+
+    @Test
+    void aJobThatChangesItsOwnInputIsRetriedInSilence(MiniCluster cluster) throws Exception {
+        String state = "file:" + Files.createDirectory(directory.resolve("state"));
+        Files.writeString(directory.resolve("state/part-m-00000"), "1\n");
+        PortableProgram load = plan -> plan.read(Text.lines(state))
+                .map(line -> line + "0")
+                .write(Text.values(state).mode(SaveMode.OVERWRITE));
+        Jobs again = cluster.client().runId("a").setting("rondo.reused-id", "load");
+        again.run(load);
+        assertTrue(again.run(load).nothingNew());
+    }
+
+    @Test
     void aCopyThatHasCreatedItsTargetCanBeRepeated() throws Exception {
         Path input = Files.writeString(directory.resolve("events.csv"), "id,n\n1,2\n");
         for (String target : List.of(url(), directory + "/events.parquet")) {

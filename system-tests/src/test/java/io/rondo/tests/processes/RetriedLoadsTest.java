@@ -112,7 +112,8 @@ class RetriedLoadsTest {
         boolean plain = name.contains("plain");
         Path input = plain ? Path.of(targets, "input.csv") : Files.writeString(container.resolve(name + ".csv"), INPUT);
         try (Rondo rondo = Rondo.embedded()) {
-            Jobs jobs = rondo.setting("rondo.rejects", container.resolve(name).toString());
+            Jobs jobs = rondo.setting("rondo.rejects", container.resolve(name).toString())
+                    .setting("rondo.reused-id", "fail"); // each try must be taken for a true retry
             return (plain ? jobs : jobs.runId("scheduled__2024-05-01T00:00:00+00:00"))
                     .run(Load.class, input.toString(), targets, url, name);
         }
@@ -222,7 +223,7 @@ class RetriedLoadsTest {
         Schema schema = databases.newSchema(Kind.POSTGRES_XA);
         Map<String, String> points = new LinkedHashMap<>();
         for (FaultPoint point : FaultPoint.values()) {
-            if (point.name().matches("RUN_.*|SINK_.*ED" + (targets.contains("files") ? "|OUTPUT_.*" : ""))) {
+            if (point.name().matches("RUN_.*|SINK_.*" + (targets.contains("files") ? "|OUTPUT_.*" : ""))) {
                 points.put(targets + "_" + point.name().toLowerCase(Locale.ROOT), point.name());
             }
         }
@@ -237,6 +238,10 @@ class RetriedLoadsTest {
             overlap = !overlap;
             assertTrue(retry(schema, name).nothingNew(), name);
             assertOnce(schema, name);
+            assertEquals(
+                    List.of("true"),
+                    Commands.run(0, List.of("run-ids", schema.url(), name)).findValuesAsText("committed"),
+                    name);
         }
         assertNothingLeft(schema);
     }
@@ -250,6 +255,8 @@ class RetriedLoadsTest {
                 "RUN_DECIDING",
                 "decided",
                 "RUN_DECIDED",
+                "settled",
+                "SINK_SETTLED",
                 "plain_undecided",
                 "RUN_DECIDING",
                 "plain_ending",

@@ -45,7 +45,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Records the steps of a program and makes a {@link JobPlan} of them. */
 final class PlanRecorder implements Plan {
@@ -400,8 +399,10 @@ final class PlanRecorder implements Plan {
             addOutput(JobPlan.OF_SHOW, true, none, StepTypes.unknown("No records are written."), Optional.empty());
         }
         rejects.finish();
-        Stream.of(SettingKey.RUN_ID.key(), JobPlan.BEGAN)
-                .filter(settings::containsKey)
+        settings.keySet().stream()
+                .filter(key -> key.equals(SettingKey.RUN_ID.key())
+                        || key.equals(JobPlan.BEGAN)
+                        || key.startsWith(JobPlan.LOAD))
                 .forEach(key -> fixed.put(key, settings.get(key)));
         finished = true;
         return new JobPlan(

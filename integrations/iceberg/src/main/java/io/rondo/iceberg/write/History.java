@@ -1,5 +1,6 @@
 package io.rondo.iceberg.write;
 
+import io.rondo.engine.planned.load.Evidence.Fate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -10,8 +11,10 @@ import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.HistoryEntry;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotRef;
+import org.apache.iceberg.SnapshotSummary;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.util.PropertyUtil;
 import org.apache.iceberg.util.SnapshotUtil;
 
 /**
@@ -91,6 +94,38 @@ record History(String uuid, long head, long newest, long sequence, boolean hadRo
                                 .filter(snapshot -> snapshot.sequenceNumber() > floor)
                                 .count()
                         < metadata.lastSequenceNumber() - floor;
+    }
+
+    /** As {@link io.rondo.engine.planned.io.TrackedSink#mark}, for a job's snapshot. */
+    static String mark(Snapshot snapshot) {
+        return count(snapshot, SnapshotSummary.ADDED_RECORDS_PROP, 0) > 0
+                ? snapshot.snapshotId() + " " + snapshot.timestampMillis()
+                : "";
+    }
+
+    /** The marked snapshot may have expired, and some after it. A compaction rewrites all rows, and loses none. */
+    static Fate since(String mark, Table table, TargetBranch branch) {
+        String[] words = mark.split(" ", -1);
+        long millis = Long.parseLong(words[1]);
+        List<Snapshot> line = ancestors(table, branch.head(table));
+        if (line.isEmpty() || count(line.get(0), SnapshotSummary.TOTAL_RECORDS_PROP, -1) == 0) {
+            return Fate.EMPTIED;
+        }
+        int marked = line.stream().map(Snapshot::snapshotId).toList().indexOf(Long.valueOf(words[0]));
+        for (Snapshot later : marked < 0 ? line : line.subList(0, marked)) {
+            if (marked < 0 && later.timestampMillis() < millis) {
+                return Fate.ROLLED_BACK;
+            } else if (!DataOperations.REPLACE.equals(later.operation())
+                    && count(later, SnapshotSummary.TOTAL_RECORDS_PROP, -1)
+                            == count(later, SnapshotSummary.ADDED_RECORDS_PROP, 0)) {
+                return Fate.REPLACED;
+            }
+        }
+        return Fate.INTACT;
+    }
+
+    private static long count(Snapshot snapshot, String key, long otherwise) {
+        return snapshot.summary() == null ? otherwise : PropertyUtil.propertyAsLong(snapshot.summary(), key, otherwise);
     }
 
     private static boolean isOfJob(Snapshot snapshot) {

@@ -112,7 +112,7 @@ record LostCommit(TableTarget target, String job, String claim, Progress progres
         attempt(target, committer(target, job)::abandon);
     }
 
-    private static void attempt(TableTarget target, TableCommitter.Change step) throws IOException {
+    static void attempt(TableTarget target, TableCommitter.Change step) throws IOException {
         try {
             step.run();
         } catch (Exception e) {

@@ -374,7 +374,9 @@ public final class TableCommitter implements ReplacingCommitter, ClaimingCommitt
             update.writeManifestsWith(threads.pool(), ManifestThreads.COUNT);
             update.commit();
         }
-        change.updateProperties().set(publishedProperty(), tag).commit();
+        UpdateProperties properties = change.updateProperties().set(publishedProperty(), tag);
+        TableLedger.of(first.on(prepared.branch), table).addCopy(properties, job, prepared.branch.head(change.table()));
+        properties.commit();
         change.commitTransaction();
     }
 

@@ -6,6 +6,7 @@ import io.rondo.api.io.SinkWriter;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.engine.planned.io.TrackedSink;
+import io.rondo.engine.planned.load.Evidence.Fate;
 import io.rondo.formats.row.RowType;
 import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.iceberg.catalog.Selectors;
@@ -237,6 +238,25 @@ public record TableTarget(
             }
         } catch (ConnectorRefusal e) {
             throw e.asIllegalPlan();
+        }
+    }
+
+    @Override
+    public String mark(List<TrackedSink> group, String job) throws Exception {
+        try (OpenCatalog catalog = connect()) {
+            return TableCommitter.snapshotOf(catalog.load(address), job)
+                    .map(History::mark)
+                    .orElse("");
+        }
+    }
+
+    @Override
+    public Fate since(String mark) throws Exception {
+        if (mark.isEmpty()) {
+            return Fate.INTACT; // the ledger goes with its table
+        }
+        try (OpenCatalog catalog = connect()) {
+            return History.since(mark, catalog.load(address), branch);
         }
     }
 

@@ -303,7 +303,13 @@ public enum SettingKey {
             "rondo.running-reducers",
             "0",
             SettingRule.count(0),
-            "The most reduce tasks of a job that run at once; 0 means no limit.");
+            "The most reduce tasks of a job that run at once; 0 means no limit."),
+    REUSED_ID(
+            "rondo.reused-id",
+            "warn",
+            SettingRule.oneOf("warn", "fail", "load"),
+            "What a run does whose id has committed with other input files, or whose target has lost the rows since:"
+                    + " warn and load nothing, fail, or load.");
 
     private final String key;
     private final String defaultValue;

@@ -40,6 +40,7 @@ public final class Settings {
             SettingKey.QUEUE,
             SettingKey.REDUCERS,
             SettingKey.REJECTS,
+            SettingKey.REUSED_ID,
             SettingKey.RUN_ID,
             SettingKey.RUNNING_MAPS,
             SettingKey.RUNNING_REDUCERS,

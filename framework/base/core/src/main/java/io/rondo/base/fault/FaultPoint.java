@@ -50,6 +50,8 @@ public enum FaultPoint {
     SINK_PUBLISHING,
     SINK_PUBLISHED,
     SINK_CLEANING,
+    /** The outcome is recorded under the job's run id, if it has one; nothing is cleaned. */
+    SINK_SETTLED,
     SINK_CLEANED,
 
     // A run without a cluster, or its recovery

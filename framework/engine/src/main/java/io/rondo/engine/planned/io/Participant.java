@@ -5,6 +5,8 @@ import io.rondo.api.io.Committer;
 import io.rondo.api.io.JointSink;
 import io.rondo.api.io.Origin;
 import io.rondo.api.io.Sink;
+import io.rondo.base.fault.FaultPoint;
+import io.rondo.engine.planned.load.Evidence;
 import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.OutputPlan;
@@ -35,6 +37,7 @@ public final class Participant {
 
     private final String job;
     private final Optional<Instant> began;
+    private final Map<String, String> fixed;
     private final List<Integer> outputs = new ArrayList<>();
     private final List<Sink<?, ?>> sinks = new ArrayList<>();
 
@@ -45,13 +48,18 @@ public final class Participant {
         void run(Committer committer) throws Exception;
     }
 
-    private interface ClaimStep {
+    private interface ClaimStep<T> {
+        T run(IdClaims claims) throws IOException;
+    }
+
+    private interface ClaimChange {
         void run(IdClaims claims) throws IOException;
     }
 
     private Participant(JobPlan plan, String job) {
         this.runId = plan.runId();
         this.began = Optional.ofNullable(plan.fixed().get(JobPlan.BEGAN)).map(Instant::parse);
+        this.fixed = plan.fixed();
         this.job = job;
     }
 
@@ -158,20 +166,38 @@ public final class Participant {
                 : ConnectorFailure.calling(name(), () -> tables.get(0).ledger(tables, create));
     }
 
-    /** As {@link IdClaims#loaded}, for the job's run id. */
-    public List<TrackedSink> loadedTables() {
-        List<TrackedSink> loaded = new ArrayList<>();
-        withClaims(false, claims -> loaded.addAll(claims.loaded()));
-        return loaded;
+    /** What its tables show of the job's run id. */
+    public IdClaims.Found findRunId() {
+        return claims(false)
+                .map(claims -> take(claims, ledger -> ledger.find(runId)))
+                .orElseGet(() -> new IdClaims.Found(
+                        tables().map(table ->
+                                        new Evidence.Target(table.getValue().target(), Optional.empty(), List.of()))
+                                .toList(),
+                        0));
     }
 
-    private void withClaims(boolean create, ClaimStep step) {
-        Optional<RunLedger> ledger = runId.isEmpty() ? Optional.empty() : ledger(create);
+    /** Those that its tables remember, under any id. */
+    public List<IdClaims.Load> loads() {
+        return claims(false).map(claims -> take(claims, IdClaims::loads)).orElse(List.of());
+    }
+
+    private Optional<IdClaims> claims(boolean create) {
+        return ledger(create)
+                .map(ledger ->
+                        new IdClaims(ledger, tables().map(Map.Entry::getValue).toList()));
+    }
+
+    private void change(Optional<IdClaims> claims, ClaimChange change) {
+        claims.ifPresent(open -> take(open, ledger -> {
+            change.run(ledger);
+            return null;
+        }));
+    }
+
+    private <T> T take(IdClaims claims, ClaimStep<T> step) {
         try {
-            if (ledger.isPresent()) {
-                step.run(new IdClaims(
-                        ledger.get(), runId, tables().map(Map.Entry::getValue).toList()));
-            }
+            return step.run(claims);
         } catch (IOException | UncheckedIOException | IllegalPlan e) {
             throw new ConnectorFailure(name(), e);
         }
@@ -191,7 +217,13 @@ public final class Participant {
             }
         });
         // Last, since the cleaning of a sink whose reservation has failed may be given up.
-        withClaims(true, claims -> claims.claim(job));
+        change(
+                runId.isEmpty() ? Optional.empty() : claims(true),
+                claims -> claims.claim(
+                        runId,
+                        job,
+                        Optional.ofNullable(fixed.get(JobPlan.LOAD_INPUT)),
+                        Long.parseLong(fixed.getOrDefault(JobPlan.LOAD_AFTER + outputs.get(0), "0"))));
     }
 
     /** @param receipts of each task's chosen attempt, as {@code TaskOutputs.prepare} returns them */
@@ -214,12 +246,13 @@ public final class Participant {
         run(call, committer -> committer.publish(prepared));
     }
 
+    /** The outcome is recorded first, since nothing leads to the claim of a job that has cleaned up. */
     public void clean(long call, Optional<String> published) {
-        try {
-            run(call, committer -> committer.clean(published));
-        } finally {
-            withClaims(false, claims -> claims.settle(job, published.isPresent(), Instant.now()));
-        }
+        Optional<IdClaims> claims = runId.isEmpty() ? Optional.empty() : claims(false);
+        change(claims, ledger -> ledger.settle(runId, job, published.isPresent(), Instant.now()));
+        FaultPoint.SINK_SETTLED.reached();
+        run(call, committer -> committer.clean(published));
+        change(claims, ledger -> ledger.forgetOld(Instant.now()));
     }
 
     private void run(long call, Action step) {

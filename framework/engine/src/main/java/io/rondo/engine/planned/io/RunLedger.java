@@ -4,8 +4,8 @@ import io.rondo.engine.data.storage.Storage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,19 +35,34 @@ public interface RunLedger {
     /**
      * The names of a table in claims.
      *
+     * @param full the one name that all spellings share
      * @param written those that a new claim gets
      * @param sought those that mean this table in any claim
      */
-    record Spellings(List<String> written, List<String> sought) {}
+    record Spellings(String full, List<String> written, List<String> sought) {
+        /** Of a table that has only this name. */
+        public static Spellings of(String name) {
+            return new Spellings(name, List.of(name), List.of(name));
+        }
+    }
 
     default Spellings spellingsOf(TrackedSink table) throws IOException {
-        return new Spellings(List.of(table.nameInLedger()), List.of(table.nameInLedger()));
+        return Spellings.of(table.nameInLedger());
     }
 
     List<String> keys(String prefix) throws IOException;
 
     /** A value may be incomplete until its {@link #put} has returned. */
     Optional<String> get(String key) throws IOException;
+
+    /** As {@link #get}, for those of the keys that have a value. */
+    default Map<String, String> values(List<String> keys) throws IOException {
+        Map<String, String> values = new HashMap<>();
+        for (String key : keys) {
+            get(key).ifPresent(value -> values.put(key, value));
+        }
+        return values;
+    }
 
     /** All writers of a key give it the same value. */
     void put(String key, String value) throws IOException;
@@ -62,8 +77,11 @@ public interface RunLedger {
         return Map.of();
     }
 
-    /** Ends a job's claim to its run id, if it has one. */
-    default void settleClaim(String job, boolean committed) throws IOException {
-        IdClaims.settleAny(this, job, committed, Instant.now());
+    /** The entries of the latest commits once more, if other systems may take the ledger for litter. As it was opened. */
+    default Map<String, String> copies() {
+        return Map.of();
     }
+
+    /** Changes the {@link #copies}, if it keeps any. */
+    default void copy(Map<String, String> next) throws IOException {}
 }

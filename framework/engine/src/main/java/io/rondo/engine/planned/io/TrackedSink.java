@@ -1,6 +1,7 @@
 package io.rondo.engine.planned.io;
 
 import io.rondo.api.io.Destination;
+import io.rondo.engine.planned.load.Evidence.Fate;
 import java.util.List;
 import java.util.Optional;
 
@@ -66,6 +67,20 @@ public interface TrackedSink {
      * @param earlier the text from before the last committed run, if that has noted one
      */
     State inspect(Optional<String> earlier) throws Exception;
+
+    /**
+     * What {@link #since} needs, on one line. Called after a job has published, and before it cleans up. Empty if it has left no rows.
+     *
+     * @param group as for {@link #ledger}
+     */
+    default String mark(List<TrackedSink> group, String job) throws Exception {
+        return "";
+    }
+
+    /** What has become of the rows of a job. Without a mark, it only tells whether the table is gone. */
+    default Fate since(String mark) throws Exception {
+        return Fate.INTACT;
+    }
 
     /** Tells the table from the others of its ledger, however the server is addressed. */
     default String nameInLedger() {

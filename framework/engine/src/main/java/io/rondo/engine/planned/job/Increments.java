@@ -16,6 +16,7 @@ import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.engine.planned.io.TrackedSource;
 import io.rondo.engine.planned.job.InputFiles.Found;
+import io.rondo.engine.planned.load.Evidence;
 import io.rondo.engine.planned.position.ConsumedFiles;
 import io.rondo.engine.planned.position.Move;
 import io.rondo.engine.planned.position.Position;
@@ -363,8 +364,8 @@ final class Increments {
         return List.copyOf(news);
     }
 
-    /** Throws if there are incremental inputs, none has anything to read, and nothing else is due. */
-    void requireNews(Runnable otherwise) {
+    /** What the positions show; empty without an incremental input. Warns of options that may not do what was meant. */
+    Optional<Evidence.Position> evidence() {
         String option = settings.getOrDefault(SettingKey.INCREMENTAL.key(), "");
         String whole = option.isEmpty() ? "" : wholeInputs();
         if (!whole.isEmpty()) { // the option has guessed which side is which, so a mistake must show
@@ -376,17 +377,23 @@ final class Increments {
         if (news.isEmpty() && FailOn.NOTHING_NEW.isIn(settings)) {
             Warnings.give("--fail-on-nothing-new has no effect: the job has no incremental input.");
         }
-        if (!news.isEmpty() && news.stream().noneMatch(News::any) && !runsWithoutNews()) {
-            otherwise.run();
-            throw new NothingNew(
-                    plan.name(),
-                    "Nothing is new in " + news.stream().map(News::input).collect(Collectors.joining(" or "))
-                            + (overdue.isEmpty()
-                                    ? ", so no job has run and no output has changed."
-                                    : ", so only the position moves, and no output has changed.")
-                            + (waiting.isEmpty() ? "" : " " + NewFiles.leftForLater(waiting)),
-                    moves.stream().filter(move -> overdue.contains(move.uri())).toList());
+        if (news.isEmpty()) {
+            return Optional.empty();
         }
+        boolean any = news.stream().anyMatch(News::any);
+        return Optional.of(new Evidence.Position(
+                any,
+                !any && runsWithoutNews(),
+                "Nothing is new in " + news.stream().map(News::input).collect(Collectors.joining(" or "))
+                        + (overdue.isEmpty()
+                                ? ", so no job has run and no output has changed."
+                                : ", so only the position moves, and no output has changed.")
+                        + (waiting.isEmpty() ? "" : " " + NewFiles.leftForLater(waiting))));
+    }
+
+    /** Those that are due even if no job runs. */
+    List<Move> overdueMoves() {
+        return moves.stream().filter(move -> overdue.contains(move.uri())).toList();
     }
 
     /** A job commits all its outputs or none, so it runs for one of them only if no other takes harm. */

@@ -22,6 +22,8 @@ import io.rondo.engine.planned.io.PathConnector;
 import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.engine.planned.job.Increments.Purpose;
+import io.rondo.engine.planned.load.Evidence;
+import io.rondo.engine.planned.load.Verdict;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.planned.position.Move;
@@ -157,11 +159,12 @@ public final class JobPlanner {
         JobPlan plan = define(request);
         InputSplitter splitter = splitter(request);
         Increments increments = increments(plan, request);
-        RunIds ids = new RunIds(plan, storages, paths);
+        boolean incremental = !increments.uris().isEmpty();
+        RunIds ids = new RunIds(plan, storages, paths, incremental);
         boolean recovered = defined(plan, request, increments.uris(), ids.uris(), listener);
-        if (!readsAll) {
-            ids.requireNew();
-        }
+        Evidence evidence = Evidence.of(plan.runId(), incremental);
+        evidence = readsAll ? evidence : ids.ask(evidence, request.settings());
+        requireUncommitted(plan, Verdict.of(evidence));
         if (request.settings().containsKey(JobPlan.TAKEN)) {
             throw RondoException.user("output-exists", request.settings().get(JobPlan.TAKEN));
         }
@@ -169,10 +172,12 @@ public final class JobPlanner {
                 plan.inputs().stream().flatMap(input -> uris(input).stream()).toList();
         List<ReplacedInput> replaced = replacedInputs(plan, request.mode(), inputs); // before any listing
         increments.find(splitter, Purpose.RUN); // only now, since a recovery may have moved a position
-        increments.requireNews(() -> {
+        Verdict verdict = Verdict.of(evidence.withPosition(increments.evidence()));
+        if (verdict.isDoneOrThrow()) {
             checkWarnings.run();
             listener.nothingNew();
-        });
+            throw new NothingNew(plan.name(), verdict.reason(), increments.overdueMoves());
+        }
         if (request.settings().containsKey(JobPlan.ONLY_RECOVERS)) {
             listener.nothingNew();
             throw new NothingNew(plan.name(), "Nothing was new when the run began, so no job has run.", List.of());
@@ -192,11 +197,31 @@ public final class JobPlanner {
                         .toList(),
                 inputs);
         List<PositionPiece> positions = new ArrayList<>(increments.next());
-        ids.addTo(outputs, positions);
-        PlannedJob job = planned(stateful, splits, outputs, positions, replaced, withBeginning(request, plan, began));
+        Map<String, String> settings = new TreeMap<>(request.settings());
+        settings.putAll(ids.addTo(outputs, positions, splits));
+        PlannedJob job = planned(
+                stateful,
+                splits,
+                outputs,
+                positions,
+                replaced,
+                withBeginning(request.withSettings(settings), plan, began));
         checkWarnings.run();
         listener.planned(job);
         return job;
+    }
+
+    /** Throws unless the targets let the job run. Nothing checks the warning of a skipped run, so it fails none. */
+    private static void requireUncommitted(JobPlan plan, Verdict verdict) {
+        if (verdict.isDoneOrThrow()) {
+            if (verdict.doubtful()) {
+                Warnings.give(verdict.reason());
+            }
+            throw NothingNew.committed(
+                    plan.name(), verdict.doubtful() ? "The job does not run again." : verdict.reason());
+        } else if (!verdict.reason().isEmpty()) {
+            Warnings.notice(verdict.reason());
+        }
     }
 
     /** A source may take its snapshot while the job is planned, so the reservation would be too late a beginning. */

@@ -72,6 +72,16 @@ public final class PositionDirectory {
         }
     }
 
+    /** The {@code _SUCCESS} of the job that has written it. Throws USER {@code position-moved} if another is replacing it. */
+    byte[] success() {
+        try {
+            return content(storage, named(located(), BucketLayout.SUCCESS).orElseThrow(() -> new EOFException(uri)));
+        } catch (IOException | RondoException e) {
+            throw new RondoException(
+                    ErrorKind.USER, "position-moved", this + " has changed while it was read. Run the job again.", e);
+        }
+    }
+
     /**
      * Throws USER {@code position-moved} unless the position has this id. For a job that has reserved it, since no other
      * can then replace it.
@@ -227,13 +237,13 @@ public final class PositionDirectory {
             throw unreadable("is damaged: it has no " + BucketLayout.SUCCESS);
         }
         Map<String, ListedFiles.Listed> listed =
-                ListedFiles.in(content(success.get(), MAX_BYTES)).orElse(Map.of());
+                ListedFiles.in(content(storage, success.get())).orElse(Map.of());
         if (listed.size() != 1) {
             throw unreadable("is damaged: its " + BucketLayout.SUCCESS + " names no position");
         }
         String name = listed.keySet().iterator().next();
-        return Optional.of(
-                content(named(files, name).orElseThrow(() -> unreadable("is damaged: it lacks " + name)), most));
+        return Optional.of(content(
+                storage, named(files, name).orElseThrow(() -> unreadable("is damaged: it lacks " + name)), most));
     }
 
     /** Whether a first run has completed its upload, and not yet written {@code _SUCCESS}. */
@@ -246,7 +256,11 @@ public final class PositionDirectory {
         return files.stream().filter(file -> storage.name(file).equals(name)).findAny();
     }
 
-    private byte[] content(Entry entry, int most) throws IOException {
+    static byte[] content(Storage storage, Entry entry) throws IOException {
+        return content(storage, entry, MAX_BYTES);
+    }
+
+    private static byte[] content(Storage storage, Entry entry, int most) throws IOException {
         byte[] bytes = new byte[(int) Math.min(most, entry.length())];
         FileSlice slice = new FileSlice(entry.uri(), entry.identity(), 0, bytes.length, entry.length(), List.of());
         try (InputFile file = storage.open(slice)) {

@@ -2,32 +2,33 @@ package io.rondo.engine.planned.job;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.SaveMode;
-import io.rondo.base.error.ErrorCode;
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
-import io.rondo.base.log.Warnings;
-import io.rondo.base.text.ShellWords;
-import io.rondo.engine.data.storage.BucketLayout;
-import io.rondo.engine.data.storage.HiddenNames;
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.io.IdClaims;
 import io.rondo.engine.planned.io.Participant;
-import io.rondo.engine.planned.io.RunLedger;
-import io.rondo.engine.planned.io.TrackedSink;
-import io.rondo.engine.planned.position.Position;
+import io.rondo.engine.planned.job.InputFiles.Found;
+import io.rondo.engine.planned.load.Evidence;
+import io.rondo.engine.planned.load.Verdict;
 import io.rondo.engine.planned.position.PositionPiece;
+import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.reject.RejectLines;
-import java.time.Instant;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * Asks a job's targets whether a run with its id has committed. Tables answer from their ledgers. A directory has a list
- * of ids beside it, which is stored as a {@link Position} is: it is one more output of the job, so it changes with the
- * job's decision, and its reservation keeps a second run out. For one thread.
+ * Asks a job's targets for its run id, and has the job leave it with them. Tables answer from their ledgers, and a directory
+ * from its {@link IdList}. For one thread.
  */
 public final class RunIds {
     /** How the names of the outputs that are such lists begin. Those that a program gives have no space. */
@@ -37,16 +38,26 @@ public final class RunIds {
 
     private final JobPlan plan;
     private final Function<String, Storage> storages;
+    private final PathResolution paths;
+
+    /** A position says what an incremental job reads, so its files are no sign of another load. */
+    private final boolean comparesFiles;
 
     /** The URIs of the outputs that remember the id. Rejects do not, since they may go elsewhere in each try. */
     private final List<String> directories;
 
-    /** As the last look has found them, by the URIs of the lists. */
-    private final Map<String, Position> lists = new LinkedHashMap<>();
+    /** As the last look has found them. */
+    private List<IdList> lists = List.of();
 
-    RunIds(JobPlan plan, Function<String, Storage> storages, PathResolution paths) {
+    /** Those by which the job's tables learn what to note, and which commits the last look has found. */
+    private final Map<String, String> settings = new TreeMap<>();
+
+    RunIds(JobPlan plan, Function<String, Storage> storages, PathResolution paths, boolean incremental) {
         this.plan = plan;
         this.storages = storages;
+        this.paths = paths;
+        this.comparesFiles = !incremental
+                && plan.inputs().stream().anyMatch(input -> input.files().isPresent());
         String id = plan.runId();
         if (id.length() > MAX_CHARACTERS) {
             throw RondoException.user(
@@ -65,121 +76,94 @@ public final class RunIds {
 
     /** The URIs of the lists. */
     List<String> uris() {
-        return directories.stream().map(RunIds::listOf).toList();
+        return directories.stream().map(IdList::of).toList();
     }
 
-    private static String listOf(String directory) {
-        return HiddenNames.beside(directory.replaceFirst("/$", "")) + HiddenNames.IDS;
-    }
-
-    /** Throws {@link NothingNew} if the load is done, and USER {@code output-reserved} if it may be under way. */
-    void requireNew() {
+    /** Adds what the targets show of the id. */
+    Evidence ask(Evidence known, Map<String, String> given) {
         if (plan.runId().isEmpty()) {
-            return;
+            return known;
         }
-        Map<String, Boolean> targets = look();
-        if (targets.containsValue(true) && targets.containsValue(false)) {
-            targets = look(); // the other run may have committed between two of the questions
-        }
+        List<Evidence.Target> targets = look();
         if (targets.isEmpty()) {
             throw new IllegalPlan(
                     "Only directories, databases and Iceberg tables remember a run id, and the job writes to none."
                             + " Leave the id out, or write a directory too.");
-        } else if (!targets.containsValue(false)) {
-            noteMissingTargets();
-            throw NothingNew.committed(
-                    plan.name(),
-                    "A run with the id " + plan.runId() + " has committed already, so the job does not run again.");
-        } else if (targets.containsValue(true)) {
-            throw RondoException.user(
-                    "output-exists",
-                    "A run with the id " + plan.runId() + " has committed to " + first(targets, true)
-                            + ", but not to " + first(targets, false)
-                            + ". This run has written nothing. If it is another load, give it"
-                            + " another id. If it is a retry, load the missing targets alone.");
         }
+        boolean compares = comparesFiles
+                && targets.stream().anyMatch(target -> !target.commits().isEmpty());
+        Evidence.Reuse reuse = Evidence.Reuse.valueOf(Settings.ofJob(SettingKey.REUSED_ID, given)
+                .text(SettingKey.REUSED_ID)
+                .toUpperCase(Locale.ROOT));
+        Evidence found = known.withTargets(targets, compares ? presentInput() : "", reuse);
+        return Verdict.of(found).action() == Verdict.Action.REFUSE
+                ? found.withTargets(
+                        look(), comparesFiles ? presentInput() : "", reuse) // another try may just have committed
+                : found;
     }
 
-    private static String first(Map<String, Boolean> targets, boolean hasId) {
-        return targets.keySet().stream()
-                .filter(target -> targets.get(target) == hasId)
-                .findFirst()
-                .orElseThrow();
-    }
-
-    /** Whether each target has the id, by its name. */
-    private Map<String, Boolean> look() {
-        Map<String, Boolean> targets = new LinkedHashMap<>();
-        for (String directory : directories) {
-            String name = PositionDirectory.readable(directory);
-            PositionDirectory list = new PositionDirectory(storages.apply(directory), listOf(directory));
-            Position ids = list.read();
-            if (list.isReserved()) { // the run that holds it may not have published all its outputs yet
-                throw RondoException.user(
-                        ErrorCode.OUTPUT_RESERVED,
-                        "Another run is writing to " + name + ". Wait for its end."
-                                + " If it ran without a cluster and has died, or a cluster has lost it, run bin/rondo recover "
-                                + ShellWords.path(list.toString()) + ".");
-            }
-            lists.put(listOf(directory), ids);
-            targets.put(name, ids.sources().containsKey(plan.runId()));
-        }
+    private List<Evidence.Target> look() {
+        List<Evidence.Target> targets = new ArrayList<>();
+        lists = directories.stream()
+                .map(directory -> IdList.read(storages.apply(directory), directory))
+                .toList();
+        lists.forEach(list -> targets.add(list.find(plan.runId())));
         JobPlanner.askSinks(storages, () -> {
             for (Participant sinks : Participant.of(plan, "")) {
-                List<TrackedSink> loaded = sinks.loadedTables();
-                sinks.tables()
-                        .map(Map.Entry::getValue)
-                        .forEach(table -> targets.put(table.target(), loaded.contains(table)));
+                IdClaims.Found found = sinks.findRunId();
+                targets.addAll(found.targets());
+                if (found.latest() > 0) {
+                    settings.put(JobPlan.LOAD_AFTER + sinks.outputs().get(0), Long.toString(found.latest()));
+                }
             }
         });
         return targets;
     }
 
-    /** A consumer may have taken an output away, so its absence is no reason to load it again. */
-    private void noteMissingTargets() {
-        for (String directory : directories) {
-            noteIfMissing(
-                    PositionDirectory.readable(directory),
-                    () -> !BucketLayout.isTaken(storages.apply(directory), directory));
-        }
-        JobPlanner.askSinks(
-                storages,
-                () -> plan.outputs().stream()
-                        .flatMap(output -> TrackedSink.of(output.destination()).stream())
-                        .forEach(table -> noteIfMissing(
-                                table.target(),
-                                () -> table.inspect(Optional.empty()).finding() == TrackedSink.Finding.DROPPED)));
-    }
-
-    private void noteIfMissing(String target, Callable<Boolean> isMissing) {
+    /** Empty if the files are gone, as when a script puts them away after their load. */
+    private String presentInput() {
         try {
-            if (isMissing.call()) {
-                Warnings.give(target + " has been removed since the run with the id " + plan.runId()
-                        + " wrote it. To write it again, give another id.");
-            }
-        } catch (Exception e) {
-            Warnings.notice("It is not known whether " + target + " is still there: " + e.getMessage());
+            List<Found> files = outsideOutputs(plan.inputs().stream()
+                    .flatMap(input -> new InputFiles(storages, paths::uri).ofAll(input.paths()).stream()));
+            return files.isEmpty() ? "" : InputDigest.of(files);
+        } catch (RondoException missing) {
+            return "";
         }
     }
 
-    /** Appends the lists to the job's outputs, and what is written to them to its positions. */
-    void addTo(List<PlannedOutput> outputs, List<PositionPiece> pieces) {
-        lists.forEach((uri, last) -> {
-            pieces.addAll(PositionPiece.of(outputs.size(), last.id(), with(last, plan.runId())));
-            outputs.add(PlannedOutput.directory(OUTPUT + outputs.size(), uri, SaveMode.OVERWRITE));
-        });
+    /** The job's own commit changes the files in its outputs. */
+    private List<Found> outsideOutputs(Stream<Found> files) {
+        Function<String, Optional<PlannedOutput>> around = OutputLocations.around(plan.outputPaths().stream()
+                .map(path -> PlannedOutput.directory("", paths.outputUri(path), SaveMode.OVERWRITE))
+                .toList());
+        Set<String> seen = new HashSet<>();
+        return files.filter(found -> seen.add(found.file().uri())
+                        && around.apply(found.file().uri()).isEmpty())
+                .toList();
     }
 
-    /** A list has the time of each id in the place of a source's text. */
-    static Position with(Position last, String id) {
-        Position next = Position.begin();
-        Instant oldest = next.time().minus(RunLedger.RETENTION);
-        next.sources().put(id, next.time().toString());
-        last.sources().entrySet().stream()
-                .filter(entry -> !Instant.parse(entry.getValue()).isBefore(oldest))
-                .sorted(Map.Entry.<String, String>comparingByValue().reversed())
-                .limit(RunLedger.MAX_IDS - 1L)
-                .forEachOrdered(entry -> next.sources().put(entry.getKey(), entry.getValue()));
-        return next;
+    /** Appends the lists to the job's outputs, and what is written to them to its positions. Returns settings for the job. */
+    Map<String, String> addTo(List<PlannedOutput> outputs, List<PositionPiece> pieces, List<InputSplit> splits) {
+        if (plan.runId().isEmpty()) {
+            return Map.of();
+        }
+        String input = !comparesFiles
+                ? ""
+                : InputDigest.of(outsideOutputs(splits.stream()
+                        .flatMap(split -> split.slices().stream())
+                        .map(slice -> new Found(
+                                storages.apply(slice.uri()),
+                                new Storage.Entry(slice.uri(), false, slice.fileLength(), slice.identity())))));
+        boolean alone = directories.size() == 1 && outputs.stream().noneMatch(PlannedOutput::isSink);
+        for (IdList list : lists) {
+            boolean adds = outputs.stream()
+                    .anyMatch(output -> output.adds() && output.place().equals(list.directory()));
+            pieces.addAll(
+                    PositionPiece.of(outputs.size(), list.ids().id(), list.with(plan.runId(), input, adds, alone)));
+            outputs.add(
+                    PlannedOutput.directory(OUTPUT + outputs.size(), IdList.of(list.directory()), SaveMode.OVERWRITE));
+        }
+        settings.put(JobPlan.LOAD_INPUT, input);
+        return settings;
     }
 }

@@ -46,6 +46,15 @@ public record JobPlan(
     /** The setting with the time at which the planning of a job began, if the job replaces rows of a table. */
     public static final String BEGAN = "rondo.began";
 
+    /** Begins the settings by which the planner tells the tables of a job with a run id what it has found. */
+    public static final String LOAD = "rondo.load.";
+
+    /** The setting with the digest of the input files, which is empty if there are none to compare. */
+    public static final String LOAD_INPUT = LOAD + "input";
+
+    /** With the number of an output, the setting with the time of the last commit there in spite of which the job runs. */
+    public static final String LOAD_AFTER = LOAD + "after.";
+
     /** The setting with the refusal of a job whose target is taken, unless a run with its id has written that. */
     public static final String TAKEN = "rondo.taken";
 

@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.planned.load.Evidence.Commit;
+import io.rondo.engine.planned.load.Evidence.Fate;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,7 +21,18 @@ class IdClaimsTest {
 
     private final NavigableMap<String, String> entries = new TreeMap<>();
 
-    private record Entries(NavigableMap<String, String> all) implements RunLedger {
+    private final Map<String, String> copies = new TreeMap<>();
+    private final IdClaims claims = new IdClaims(
+            new Entries(entries, copies),
+            List.of(new Orders("orders", TrackedSink.Effect.ADDS, List.of(), List.of(), false)));
+
+    private record Entries(NavigableMap<String, String> all, Map<String, String> copies) implements RunLedger {
+        @Override
+        public void copy(Map<String, String> next) {
+            copies.clear();
+            copies.putAll(next);
+        }
+
         @Override
         public List<String> keys(String prefix) {
             return List.copyOf(all.subMap(prefix, prefix + "~").keySet());
@@ -54,52 +68,95 @@ class IdClaimsTest {
             implements TrackedSink {
         @Override
         public TrackedSink.State inspect(Optional<String> earlier) {
-            throw new UnsupportedOperationException();
+            return new TrackedSink.State("", TrackedSink.Finding.INTACT, false, Optional.of(true));
         }
     }
 
-    private IdClaims claims(String id) {
-        return new IdClaims(
-                new Entries(entries),
-                id,
-                List.of(new Orders("orders", TrackedSink.Effect.ADDS, List.of(), List.of(), false)));
+    private void claim(String id, String job) throws IOException {
+        claims.claim(id, job, Optional.of("f00d"), 0);
+    }
+
+    private void end(String id, String job, boolean committed, Instant time) throws IOException {
+        claims.settle(id, job, committed, time);
+        claims.forgetOld(time);
     }
 
     private void commit(String id, Instant time) throws IOException {
-        claims(id).claim("job");
-        claims(id).settle("job", true, time);
+        claim(id, "job");
+        end(id, "job", true, time);
+    }
+
+    private List<Commit> commits(String id) throws IOException {
+        return claims.find(id).targets().get(0).commits();
     }
 
     @Test
     void aClaimThatArrivesAfterItsAbortKeepsNobodyOut() throws IOException {
-        claims("a").settle("stalled", false, MONDAY);
-        claims("a").claim("stalled");
-        claims("a").claim("next");
+        end("a", "stalled", false, MONDAY);
+        claim("a", "stalled");
+        claim("a", "next");
         assertEquals(
                 "output-reserved",
-                assertThrows(RondoException.class, () -> claims("a").claim("third"))
-                        .code());
+                assertThrows(RondoException.class, () -> claim("a", "third")).code());
+    }
+
+    @Test
+    void ofTwoRunsThatLoadAnIdAgainOnlyOneCommitsWhateverItsClockSays() throws IOException {
+        commit("a", MONDAY);
+        long passed = claims.find("a").latest();
+        claims.claim("a", "first", Optional.of(""), passed);
+        end("a", "first", true, MONDAY.minusSeconds(60));
+        assertThrows(RondoException.class, () -> claims.claim("a", "second", Optional.of(""), passed));
+    }
+
+    @Test
+    void theEntriesAreThoseOfTheLastReleaseWithMoreAfterTheTables() throws IOException {
+        String job = "." + RunLedger.digest("job") + ".";
+        String table = RunLedger.digest("orders");
+        commit("a b", MONDAY);
+        assertEquals(
+                Map.of(
+                        "id." + RunLedger.digest("a b") + job + "claim",
+                        table + "\ninput=f00d id=a+b",
+                        "id." + RunLedger.digest("a b") + job + "committed." + MONDAY.toEpochMilli(),
+                        ""),
+                entries);
+
+        entries.put("id." + RunLedger.digest("old") + job + "claim", table);
+        entries.put("id." + RunLedger.digest("old") + job + "committed.1", "");
+        assertEquals(List.of(new Commit("", Fate.INTACT)), commits("old"));
+    }
+
+    @Test
+    void copiesStandInForTheLatestEntries() throws IOException {
+        for (int i = 0; i <= IdClaims.MAX_COPIES; i++) {
+            commit("id " + i, MONDAY.plusSeconds(i));
+            entries.clear();
+        }
+        assertEquals(List.of(), commits("id 0"));
+        assertEquals(List.of(new Commit("f00d", Fate.INTACT)), commits("id 1"));
     }
 
     @Test
     void anIdIsKeptForTheStatedTime() throws IOException {
         commit("a", MONDAY);
         commit("b", MONDAY.plus(RunLedger.RETENTION));
-        assertEquals(1, claims("a").loaded().size());
+        assertEquals(1, commits("a").size());
         commit("c", MONDAY.plus(RunLedger.RETENTION).plusSeconds(1));
-        assertEquals(List.of(), claims("a").loaded());
+        assertEquals(List.of(), commits("a"));
         assertEquals(4, entries.size());
     }
 
     @Test
     void theOldestIdMakesRoomForACommitButNotForAnAbort() throws IOException {
         commit("a", MONDAY);
+        copies.clear();
         for (int i = 1; i < RunLedger.MAX_IDS; i++) {
             entries.put("id." + i + ".job.committed." + (MONDAY.toEpochMilli() + i), "");
         }
-        claims("b").settle("failed", false, MONDAY.plusSeconds(60));
-        assertEquals(1, claims("a").loaded().size());
+        end("b", "failed", false, MONDAY.plusSeconds(60));
+        assertEquals(1, commits("a").size());
         commit("b", MONDAY.plusSeconds(61));
-        assertEquals(List.of(), claims("a").loaded());
+        assertEquals(List.of(), commits("a"));
     }
 }
