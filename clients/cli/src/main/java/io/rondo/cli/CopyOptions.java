@@ -36,7 +36,8 @@ final class CopyOptions {
     private static final Set<String> LISTS = Set.of("tables", "exclude", "rising");
 
     /** A comparison ignores these options, so that {@code --compare} can be added to any copy's command. */
-    private static final Pattern OF_WRITING = Pattern.compile("--(overwrite|replace-rows|append|incremental|rising|deletes)=");
+    private static final Pattern OF_WRITING =
+            Pattern.compile("--(overwrite|replace-rows|append|incremental|rising|deletes)=");
 
     private CopyOptions() {}
 
@@ -53,8 +54,12 @@ final class CopyOptions {
                                 "COLUMN=TYPE",
                                 "read COLUMN or TABLE.COLUMN as this type, such as String or LocalDate:d/M/yyyy; may be repeated"))
                 .addOption(option("overwrite", null, "replace the rows and columns of targets that exist"))
-                .addOption(option("replace-rows", null, "replace the rows of tables, and keep their columns, defaults and keys"))
-                .addOption(option("time-zone", "ZONE", "the zone of times without one, for a database's columns with zones; UTC by default"))
+                .addOption(option(
+                        "replace-rows", null, "replace the rows of tables, and keep their columns, defaults and keys"))
+                .addOption(option(
+                        "time-zone",
+                        "ZONE",
+                        "the zone of times without one, for a database's columns with zones; UTC by default"))
                 .addOption(option("append", null, "add to targets that exist"))
                 .addOption(option("incremental", "PATH", "copy only what is new, and keep the position at this path"))
                 .addOption(
@@ -175,11 +180,17 @@ final class CopyOptions {
                 "a target with tables",
                 "to-schema",
                 "to-password-env",
-                "to-password-file", "replace-rows");
+                "to-password-file",
+                "replace-rows");
         require(
-                !line.hasOption("replace-rows") || Stream.of("append", "overwrite", "incremental").noneMatch(line::hasOption),
+                !line.hasOption("replace-rows")
+                        || Stream.of("append", "overwrite", "incremental").noneMatch(line::hasOption),
                 "--replace-rows goes with none of --append, --overwrite and --incremental.");
-        onlyIf(line, new CopyArguments(from, to, List.of()).hasServer(), "a target in PostgreSQL, MariaDB or MySQL", "time-zone");
+        onlyIf(
+                line,
+                new CopyArguments(from, to, List.of()).hasServer(),
+                "a target in PostgreSQL, MariaDB or MySQL",
+                "time-zone");
         require(
                 CopyArguments.zone(line.getOptionValue("time-zone", "UTC")).isPresent(),
                 "--time-zone takes a region such as Europe/Berlin, an offset such as +02:00, or UTC.");

@@ -127,7 +127,10 @@ final class DatabaseLedger implements ServerLedger {
             if (server.resolve(server.quoted(name.table())).equals(name)) {
                 names.add(name.table());
             }
-            all.put(table, new Spellings(name.text(), qualified ? List.of(name.text()) : List.copyOf(names), List.copyOf(names)));
+            all.put(
+                    table,
+                    new Spellings(
+                            name.text(), qualified ? List.of(name.text()) : List.copyOf(names), List.copyOf(names)));
         }
         return all;
     }

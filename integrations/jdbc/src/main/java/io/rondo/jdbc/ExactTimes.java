@@ -1,10 +1,7 @@
 package io.rondo.jdbc;
 
-import java.util.Objects;
-import java.time.ZoneId;
-import io.rondo.formats.row.Losses;
 import io.rondo.formats.row.BadValue;
-import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.Losses;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.table.Schema;
@@ -16,12 +13,13 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -179,9 +177,7 @@ final class ExactTimes {
         Matcher fraction = FRACTION.matcher(text);
         if (fraction.find() && fraction.group(1).length() > digits) {
             throw ExactValues.rounded(value, column);
-        } else if (column.kind().equals("date")
-                ? text.contains(":")
-                : !keepsZone && Losses.hasZone(text)) {
+        } else if (column.kind().equals("date") ? text.contains(":") : !keepsZone && Losses.hasZone(text)) {
             throw ExactValues.unfit(value, column, "Parse it into a class of java.time");
         }
         return ExactValues.text(text);

@@ -1,8 +1,5 @@
 package io.rondo.jdbc;
 
-import java.util.function.UnaryOperator;
-import java.time.ZoneOffset;
-import java.time.ZoneId;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
@@ -15,12 +12,15 @@ import java.lang.ref.Reference;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** @param schema empty for that of the connection */
@@ -304,7 +304,9 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema, Loading
 
     private Sink<Object, Row> sink(Table table, WriteMode mode) {
         return jdbc.table(
-                sql(table.name()), table.schema().rowClass(), mode.copying(new DeclaredTypes(table.declaredTypes()), loading));
+                sql(table.name()),
+                table.schema().rowClass(),
+                mode.copying(new DeclaredTypes(table.declaredTypes()), loading));
     }
 
     @Override

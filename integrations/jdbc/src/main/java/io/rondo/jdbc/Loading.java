@@ -1,7 +1,7 @@
 package io.rondo.jdbc;
 
-import io.rondo.formats.row.ListType;
 import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.ListType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.StoredValues;
 import java.sql.SQLException;
@@ -30,7 +30,10 @@ record Loading(ZoneId zone, boolean ofFiles) {
         ZoneId local = ExactTimes.isZoned(type) ? zone : ZoneOffset.UTC;
         if (ExactTimes.hasDate(type) && !type.array() && (isText || !local.equals(ZoneOffset.UTC))) {
             return value -> encoder.apply(ExactTimes.meant(value, local));
-        } else if (isText && ofFiles && type.array() == (component instanceof ListType) && isBinary(server, table, column)) {
+        } else if (isText
+                && ofFiles
+                && type.array() == (component instanceof ListType)
+                && isBinary(server, table, column)) {
             return value -> encoder.apply(StoredValues.withoutHex(value));
         }
         return encoder;

@@ -1,9 +1,9 @@
 package io.rondo.jdbc;
 
-import java.util.Optional;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 

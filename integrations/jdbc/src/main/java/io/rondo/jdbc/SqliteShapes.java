@@ -76,7 +76,8 @@ final class SqliteShapes {
             SqlType type = types.get(column.name());
             Candidate candidate = declared(type);
             if ((candidate.shape().type() != String.class || type.name().matches(".*(char|clob|text).*"))
-                    && (candidate.equals(BYTES) || ask(head, List.of(allFit(column, candidate))).get(0))) {
+                    && (candidate.equals(BYTES)
+                            || ask(head, List.of(allFit(column, candidate))).get(0))) {
                 boolean exact = type.kind().matches("decimal|numeric"); // it holds every long, which a double does not
                 members.add(new Shape.Member(
                         column.name(), exact ? new Shape.Scalar(BigDecimal.class) : candidate.shape()));

@@ -1,31 +1,31 @@
 package io.rondo.jdbc;
 
-import java.util.regex.Pattern;
-import java.util.function.UnaryOperator;
-import java.util.Optional;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.time.temporal.Temporal;
-import java.time.ZoneOffset;
-import java.time.ZoneId;
-import java.time.ZonedDateTime;
-import java.time.OffsetDateTime;
-import java.time.LocalDateTime;
-import java.time.Instant;
-import java.io.UncheckedIOException;
-import java.io.IOException;
-import io.rondo.formats.table.Shapes;
-import io.rondo.formats.shape.Shape;
-import io.rondo.formats.row.TargetForm;
-import io.rondo.formats.row.BadValue;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Sink;
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.TargetForm;
+import io.rondo.formats.shape.Shape;
 import io.rondo.formats.table.Row;
 import io.rondo.formats.table.Schema;
+import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Tables.Changes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /** Tells a copy which types the tables of its target ask for, and how its sinks will change them. */
 record TargetColumns(Database database) {
@@ -105,31 +105,41 @@ record TargetColumns(Database database) {
     /** It holds no connection between two values, since its task may have more threads than the job has connections. */
     UnaryOperator<Object> timesAsStored(ZoneId zone) {
         var times = new ServerTimes();
-        return !hasServer() ? UnaryOperator.identity() : value -> {
-            try (Link link = new Link(database)) {
-                Object time = ExactTimes.meant(value, zone);
-                if (time instanceof String text) {
-                    return times.of(text, link).map(Object.class::cast).orElse(value);
-                } else if (time instanceof LocalDateTime local) {
-                    return local.toInstant(ZoneOffset.UTC);
-                }
-                return time instanceof OffsetDateTime || time instanceof ZonedDateTime ? Instant.from((Temporal) time) : time;
-            } catch (BadValue noTime) {
-                return value;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        };
+        return !hasServer()
+                ? UnaryOperator.identity()
+                : value -> {
+                    try (Link link = new Link(database)) {
+                        Object time = ExactTimes.meant(value, zone);
+                        if (time instanceof String text) {
+                            return times.of(text, link).map(Object.class::cast).orElse(value);
+                        } else if (time instanceof LocalDateTime local) {
+                            return local.toInstant(ZoneOffset.UTC);
+                        }
+                        return time instanceof OffsetDateTime || time instanceof ZonedDateTime
+                                ? Instant.from((Temporal) time)
+                                : time;
+                    } catch (BadValue noTime) {
+                        return value;
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                };
     }
 
     boolean hasRules(Optional<String> schema, String name, String sql) throws Exception {
         try (Session session = TableSource.connectToExisting(database)) {
             return switch (session.dialect()) {
                 case POSTGRES -> !session.texts(RULES_OF_POSTGRES, sql).isEmpty();
-                case MARIADB -> !session.texts(RULES_OF_MARIADB, schema.orElse(null), name).isEmpty();
+                case MARIADB ->
+                    !session.texts(RULES_OF_MARIADB, schema.orElse(null), name).isEmpty();
                 case SQLITE ->
                     !session.texts(RULES_OF_SQLITE, name).isEmpty()
-                            || !SqlWords.checks(String.join(" ", session.texts("SELECT sql FROM sqlite_master WHERE type = 'table' AND name = ?", name))).isEmpty();
+                            || !SqlWords.checks(String.join(
+                                            " ",
+                                            session.texts(
+                                                    "SELECT sql FROM sqlite_master WHERE type = 'table' AND name = ?",
+                                                    name)))
+                                    .isEmpty();
                 case OTHER -> false;
             };
         }

@@ -65,7 +65,8 @@ public final class WriteMode {
             Set<Option> options,
             List<String> primaryKey,
             Set<String> retyped,
-            DeclaredTypes declared, Loading loading) {
+            DeclaredTypes declared,
+            Loading loading) {
         this.loading = loading;
         this.declared = declared;
         this.retyped = retyped;

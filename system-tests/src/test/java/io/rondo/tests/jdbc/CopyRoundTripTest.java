@@ -50,7 +50,9 @@ class CopyRoundTripTest extends CopyCommands {
         List<Column> left = new ArrayList<>(all);
         Map<String, String> named = new TreeMap<>();
         String file = "@back." + format;
-        String dialect = kind == Kind.MARIADB && tool.equals("own") && format.equals("csv") ? " -D rondo.csv=null=NULL -D rondo.csv=backslash-escapes" : "";
+        String dialect = kind == Kind.MARIADB && tool.equals("own") && format.equals("csv")
+                ? " -D rondo.csv=null=NULL -D rondo.csv=backslash-escapes"
+                : "";
         while (true) { // a refusal names one column, so the others get another try
             create(kind, left);
             JsonNode run = tool.equals("rondo")
@@ -92,7 +94,9 @@ class CopyRoundTripTest extends CopyCommands {
         List<Column> columns = new ArrayList<>();
         try (InputStream in = CopyRoundTripTest.class.getResourceAsStream("awkward-values.txt")) {
             boolean inSection = false;
-            for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
+            for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList()) {
                 if (line.startsWith("[")) {
                     inSection = line.equals("[" + kind + "]");
                 } else if (inSection && line.startsWith(" ")) {
@@ -102,7 +106,8 @@ class CopyRoundTripTest extends CopyCommands {
                     }
                 } else if (inSection && !line.isEmpty() && !line.startsWith("#")) {
                     List<String> parts = List.of(line.split(" +\\| ", -1));
-                    columns.add(new Column("c_" + parts.get(0), parts.get(1), parts.subList(2, parts.size()), new TreeMap<>()));
+                    columns.add(new Column(
+                            "c_" + parts.get(0), parts.get(1), parts.subList(2, parts.size()), new TreeMap<>()));
                 }
             }
         }
@@ -115,15 +120,28 @@ class CopyRoundTripTest extends CopyCommands {
 
     /** The last row has only nulls. */
     private static void create(Kind kind, List<Column> columns) throws Exception {
-        int most = columns.stream().mapToInt(column -> column.values().size()).max().orElseThrow();
+        int most = columns.stream()
+                .mapToInt(column -> column.values().size())
+                .max()
+                .orElseThrow();
         String rows = IntStream.rangeClosed(0, most)
                 .mapToObj(row -> "(" + row + ", "
-                        + joined(columns, column -> row < column.values().size() ? column.values().get(row) : "NULL") + ")")
+                        + joined(
+                                columns,
+                                column -> row < column.values().size()
+                                        ? column.values().get(row)
+                                        : "NULL") + ")")
                 .collect(Collectors.joining(", "));
-        String definition = " (id int PRIMARY KEY, " + joined(columns, column -> column.name() + " " + column.type()) + ");";
-        sql(kind, "DROP TABLE IF EXISTS awkward; DROP TABLE IF EXISTS back;"
-                + (kind == Kind.POSTGRES ? "DROP TYPE IF EXISTS mood; CREATE TYPE mood AS ENUM ('007', 'yes', 'a,b');" : "")
-                + "CREATE TABLE awkward" + definition + "CREATE TABLE back" + definition + "INSERT INTO awkward VALUES " + rows);
+        String definition =
+                " (id int PRIMARY KEY, " + joined(columns, column -> column.name() + " " + column.type()) + ");";
+        sql(
+                kind,
+                "DROP TABLE IF EXISTS awkward; DROP TABLE IF EXISTS back;"
+                        + (kind == Kind.POSTGRES
+                                ? "DROP TYPE IF EXISTS mood; CREATE TYPE mood AS ENUM ('007', 'yes', 'a,b');"
+                                : "")
+                        + "CREATE TABLE awkward" + definition + "CREATE TABLE back" + definition
+                        + "INSERT INTO awkward VALUES " + rows);
     }
 
     /** MariaDB would write bits and padded numbers as no JSON allows. */
@@ -132,15 +150,30 @@ class CopyRoundTripTest extends CopyCommands {
         List<String> lines =
                 switch (kind) {
                     case POSTGRES ->
-                        databases.client(kind, "SET TimeZone = 'Asia/Kolkata';"
-                                + (csv ? "COPY awkward TO STDOUT CSV HEADER;" : "SELECT row_to_json(awkward) FROM awkward;"));
+                        databases.client(
+                                kind,
+                                "SET TimeZone = 'Asia/Kolkata';"
+                                        + (csv
+                                                ? "COPY awkward TO STDOUT CSV HEADER;"
+                                                : "SELECT row_to_json(awkward) FROM awkward;"));
                     case MARIADB ->
                         csv
                                 ? databases.mariaDb().batch("etl", "SET time_zone = '+00:00'; SELECT * FROM awkward;")
-                                : databases.client(kind, "SELECT JSON_OBJECT('id', id, "
-                                        + joined(columns, column -> "'" + column.name() + "', " + column.name() + (column.type().matches("bit.*|.*zerofill") ? " + 0" : "")) + ") FROM awkward;");
+                                : databases.client(
+                                        kind,
+                                        "SELECT JSON_OBJECT('id', id, "
+                                                + joined(
+                                                        columns,
+                                                        column -> "'" + column.name() + "', " + column.name()
+                                                                + (column.type().matches("bit.*|.*zerofill")
+                                                                        ? " + 0"
+                                                                        : ""))
+                                                + ") FROM awkward;");
                     case SQLITE ->
-                        databases.client(kind, ".nullvalue ''\n.headers on\n.mode " + (csv ? "csv" : "json") + "\nSELECT * FROM awkward;");
+                        databases.client(
+                                kind,
+                                ".nullvalue ''\n.headers on\n.mode " + (csv ? "csv" : "json")
+                                        + "\nSELECT * FROM awkward;");
                 };
         Files.write(file, lines);
     }
@@ -149,18 +182,27 @@ class CopyRoundTripTest extends CopyCommands {
         boolean json = column.type().equals("json");
         String test =
                 switch (kind) {
-                    case POSTGRES -> json ? "a.%1$s::jsonb IS DISTINCT FROM b.%1$s::jsonb"
-                            : column.type().matches("xml|point|interval") ? "a.%1$s::text IS DISTINCT FROM b.%1$s::text" : "a.%1$s IS DISTINCT FROM b.%1$s";
-                    case MARIADB -> json ? "NOT JSON_NORMALIZE(a.%1$s) <=> JSON_NORMALIZE(b.%1$s)" : "NOT (a.%1$s <=> b.%1$s AND BINARY a.%1$s <=> BINARY b.%1$s)";
+                    case POSTGRES ->
+                        json
+                                ? "a.%1$s::jsonb IS DISTINCT FROM b.%1$s::jsonb"
+                                : column.type().matches("xml|point|interval")
+                                        ? "a.%1$s::text IS DISTINCT FROM b.%1$s::text"
+                                        : "a.%1$s IS DISTINCT FROM b.%1$s";
+                    case MARIADB ->
+                        json
+                                ? "NOT JSON_NORMALIZE(a.%1$s) <=> JSON_NORMALIZE(b.%1$s)"
+                                : "NOT (a.%1$s <=> b.%1$s AND BINARY a.%1$s <=> BINARY b.%1$s)";
                     case SQLITE -> "a.%1$s IS NOT b.%1$s";
                 };
         return " FROM awkward a LEFT JOIN back b ON a.id = b.id WHERE b.id IS NULL OR " + test.formatted(column.name());
     }
 
     private static List<Column> changed(Kind kind, List<Column> columns) throws Exception {
-        List<String> names = databases.client(kind, columns.stream()
-                .map(column -> "SELECT '" + column.name() + "'" + differs(kind, column) + ";")
-                .collect(Collectors.joining("\n")));
+        List<String> names = databases.client(
+                kind,
+                columns.stream()
+                        .map(column -> "SELECT '" + column.name() + "'" + differs(kind, column) + ";")
+                        .collect(Collectors.joining("\n")));
         return columns.stream().filter(column -> names.contains(column.name())).toList();
     }
 

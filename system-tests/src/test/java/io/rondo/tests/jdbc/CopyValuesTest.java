@@ -1,15 +1,15 @@
 package io.rondo.tests.jdbc;
 
-import java.nio.file.Path;
-import jdk.jfr.consumer.RecordingFile;
-import jdk.jfr.Recording;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rondo.tests.jdbc.Databases.Kind;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +32,8 @@ class CopyValuesTest extends CopyCommands {
 
     /** @param lines with apostrophes for quotes */
     private JsonNode loadJson(int exit, String words, String... lines) throws Exception {
-        Files.writeString(directory.resolve("in.jsonl"), String.join("\n", lines).replace('\'', '"') + "\n");
+        Files.writeString(
+                directory.resolve("in.jsonl"), String.join("\n", lines).replace('\'', '"') + "\n");
         return copy(exit, "@in.jsonl " + words);
     }
 
@@ -51,7 +52,8 @@ class CopyValuesTest extends CopyCommands {
                 4,20240305 092030.5,05.03.2024
                 """;
         String into = into(Kind.POSTGRES, "events") + " --append";
-        JsonNode run = load(0, good + "5,soon,\n6,2024-02-30 10:00 CET,\n7,N/A,\n8,,01/04/2024\n", into + " --rejects @bad");
+        JsonNode run =
+                load(0, good + "5,soon,\n6,2024-02-30 10:00 CET,\n7,N/A,\n8,,01/04/2024\n", into + " --rejects @bad");
         assertEquals(4, run.path("rejects").asInt());
         assertEquals(
                 List.of("2024-03-05 09:20:30.5+00\t2024-03-05\t4"),
@@ -65,7 +67,10 @@ class CopyValuesTest extends CopyCommands {
     @Test
     void mariaDbReadsItsOwnFormsOfTimes() throws Exception {
         sql(Kind.MARIADB, "CREATE TABLE events (id int, seen datetime)");
-        load(0, "id,seen\n1,2024-03-05 10.20.30\n2,2024-03-05 10:20:30 or so\n3,5 kg\n", into(Kind.MARIADB, "events") + " --append --rejects @bad");
+        load(
+                0,
+                "id,seen\n1,2024-03-05 10.20.30\n2,2024-03-05 10:20:30 or so\n3,5 kg\n",
+                into(Kind.MARIADB, "events") + " --append --rejects @bad");
         assertEquals(List.of("1\t2024-03-05 10:20:30"), rows(Kind.MARIADB, "SELECT * FROM events"));
     }
 
@@ -73,8 +78,10 @@ class CopyValuesTest extends CopyCommands {
     @EnumSource(names = {"POSTGRES", "MARIADB"})
     void timesWithoutAZoneAreInUtcOrInThatOfTheOption(Kind kind) throws Exception {
         boolean postgres = kind == Kind.POSTGRES;
-        sql(kind, "CREATE TABLE sales (id int, sold %1$s, mixed %1$s, wall %2$s)"
-                .formatted(postgres ? "timestamptz" : "timestamp NULL", postgres ? "timestamp" : "datetime"));
+        sql(
+                kind,
+                "CREATE TABLE sales (id int, sold %1$s, mixed %1$s, wall %2$s)"
+                        .formatted(postgres ? "timestamptz" : "timestamp NULL", postgres ? "timestamp" : "datetime"));
         String csv = """
                 id,sold,mixed,wall
                 1,2024-05-01 23:30:00,2024-05-01 23:30:00,2024-05-01 23:30:00
@@ -112,7 +119,8 @@ class CopyValuesTest extends CopyCommands {
             sql(kind, postgres ? "ALTER ROLE etl RESET timezone" : "SET GLOBAL time_zone = '+00:00'");
         }
         assertThat(failure(load(2, csv, into + " --time-zone CET"))).contains("Europe/Berlin");
-        assertThat(failure(load(2, csv, into + " --time-zone +02:00 --type sold=Instant"))).contains("LocalDateTime");
+        assertThat(failure(load(2, csv, into + " --time-zone +02:00 --type sold=Instant")))
+                .contains("LocalDateTime");
     }
 
     @ParameterizedTest
@@ -123,7 +131,8 @@ class CopyValuesTest extends CopyCommands {
             "{'id':1,'payload':{'ref':7,'n':1.50},'mixed':'7','words':'31/03/2024','wrapped':'{\\'a\\':1}'}",
             "{'id':2,'payload':{'due':'25/03/2024','ref':'A7','at':'01/02/2024'},'mixed':[1,'a'],'words':'25/03/2024','wrapped':'[2]'}"
         };
-        List<String> payloads = List.of("{\"ref\":7,\"n\":1.50}", "{\"due\":\"25/03/2024\",\"ref\":\"A7\",\"at\":\"01/02/2024\"}");
+        List<String> payloads =
+                List.of("{\"ref\":7,\"n\":1.50}", "{\"due\":\"25/03/2024\",\"ref\":\"A7\",\"at\":\"01/02/2024\"}");
         String into = into(kind, "docs") + " --append --fail-on-warning";
         loadJson(0, into, lines);
         assertEquals(List.of(), said);
@@ -138,7 +147,9 @@ class CopyValuesTest extends CopyCommands {
         loadJson(1, into + " --compare", lines);
 
         String fresh = into(kind, "new_docs") + " --append";
-        assertEquals(loadJson(0, fresh, lines).path("tables"), loadJson(0, fresh, lines).path("tables"));
+        assertEquals(
+                loadJson(0, fresh, lines).path("tables"),
+                loadJson(0, fresh, lines).path("tables"));
         assertEquals(
                 List.of(kind == Kind.POSTGRES ? "{\"n\": 1.50, \"ref\": 7}" : payloads.get(0)),
                 rows(kind, "SELECT DISTINCT payload FROM new_docs WHERE id = 1"));
@@ -148,7 +159,8 @@ class CopyValuesTest extends CopyCommands {
     @EnumSource
     void bytesAreDecodedOrNamed(Kind kind) throws Exception {
         sql(kind, "CREATE TABLE files (id int, hash " + (kind == Kind.POSTGRES ? "bytea" : "blob") + ")");
-        String hex = "SELECT " + (kind == Kind.POSTGRES ? "encode(hash, 'hex')" : "lower(hex(hash))") + " FROM files ORDER BY id";
+        String hex = "SELECT " + (kind == Kind.POSTGRES ? "encode(hash, 'hex')" : "lower(hex(hash))")
+                + " FROM files ORDER BY id";
         String into = into(kind, "files") + " --replace-rows --fail-on-warning";
         String csv = "id,hash\n1,\\x01ff02\n2,test\n";
         assertThat(load(0, csv, into).path("warnings")).isEmpty();
@@ -164,7 +176,8 @@ class CopyValuesTest extends CopyCommands {
         assertEquals(List.of("41663843"), rows(kind, hex));
         assertThat(load(0, csv, into + " --compare").path("warnings")).hasSize(1);
         assertThat(load(0, csv, into + " --type hash=String").path("warnings")).isEmpty();
-        assertThat(load(0, csv + "2,\\x03\n", into + " --type hash=byte[]").path("warnings")).isEmpty();
+        assertThat(load(0, csv + "2,\\x03\n", into + " --type hash=byte[]").path("warnings"))
+                .isEmpty();
         assertEquals(List.of("01ff02", "03"), rows(kind, hex));
     }
 
@@ -202,8 +215,10 @@ class CopyValuesTest extends CopyCommands {
             sql(kind, "CREATE TABLE " + table + " (price int " + rule + "); INSERT INTO " + table + " VALUES (2)");
             String into = into(kind, table) + " --fail-on-warning ";
             if (rule.isEmpty()) {
-                assertThat(failure(loadJson(2, into + "--append", "{'error':'busy'}"))).contains("none of the columns");
-                assertThat(failure(loadJson(2, into + "--replace-rows", "{'error':'busy'}"))).contains("no column error");
+                assertThat(failure(loadJson(2, into + "--append", "{'error':'busy'}")))
+                        .contains("none of the columns");
+                assertThat(failure(loadJson(2, into + "--replace-rows", "{'error':'busy'}")))
+                        .contains("no column error");
             }
             loadJson(rule.isEmpty() ? 0 : 2, into + "--overwrite", "{'error':'busy'}");
             assertSaid("so --overwrite drops all its columns");
@@ -221,7 +236,10 @@ class CopyValuesTest extends CopyCommands {
                     case MARIADB -> "int AUTO_INCREMENT PRIMARY KEY";
                     case SQLITE -> "integer PRIMARY KEY";
                 };
-        sql(kind, "CREATE TABLE stock (id " + key + ", item varchar(9) UNIQUE, n int DEFAULT 7); INSERT INTO stock (item) VALUES ('old')");
+        sql(
+                kind,
+                "CREATE TABLE stock (id " + key
+                        + ", item varchar(9) UNIQUE, n int DEFAULT 7); INSERT INTO stock (item) VALUES ('old')");
         String into = into(kind, "stock");
         assertThat(failure(load(2, "item,n\ntea,1\n", into + " --overwrite"))).contains("--replace-rows");
         loadJson(0, into + " --replace-rows", "{'item':'tea'}");
@@ -288,6 +306,7 @@ class CopyValuesTest extends CopyCommands {
         for (int i = 0; i < 1000; i++) {
             header.append(",c").append(i);
         }
-        assertThat(failure(load(2, header + "\n1" + ",1".repeat(1000) + "\n", "@wide"))).contains("1001 columns, and the limit is 1000");
+        assertThat(failure(load(2, header + "\n1" + ",1".repeat(1000) + "\n", "@wide")))
+                .contains("1001 columns, and the limit is 1000");
     }
 }

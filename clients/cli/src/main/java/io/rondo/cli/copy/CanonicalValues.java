@@ -1,9 +1,5 @@
 package io.rondo.cli.copy;
 
-import java.util.function.UnaryOperator;
-import java.time.Instant;
-import io.rondo.formats.table.Location;
-import io.rondo.formats.row.StoredValues;
 import static io.rondo.cli.copy.OpenValues.is;
 
 import io.rondo.engine.executed.connector.Connectors;
@@ -14,13 +10,17 @@ import io.rondo.formats.row.ListType;
 import io.rondo.formats.row.MapType;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.row.StoredValues;
 import io.rondo.formats.shape.Shape;
+import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Row;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -44,7 +44,9 @@ final class CanonicalValues {
         if (isText && (source.equals(OpenValues.DOCUMENT) || copy.equals(OpenValues.DOCUMENT))) {
             return this::document;
         } else if (source.equals(new Shape.ListOf(OpenValues.DOCUMENT))) {
-            return value -> value instanceof List<?> all ? all.stream().map(this::document).toList() : value;
+            return value -> value instanceof List<?> all
+                    ? all.stream().map(this::document).toList()
+                    : value;
         } else if (!ofSource || !given.to().startsWith(Location.JDBC)) {
             return UnaryOperator.identity();
         } else if (OpenValues.isBinary(copy) && !Location.isAddress(given.from())) {

@@ -1,16 +1,16 @@
 package io.rondo.cli.copy;
 
-import io.rondo.formats.table.Shapes;
-import io.rondo.formats.shape.Shape;
 import io.rondo.api.Dataset;
 import io.rondo.api.Plan;
 import io.rondo.api.io.Origin;
 import io.rondo.client.JobFailed;
 import io.rondo.client.Jobs;
+import io.rondo.formats.shape.Shape;
 import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Row;
 import io.rondo.formats.table.Rows;
 import io.rondo.formats.table.Schema;
+import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
 import java.io.IOException;
@@ -110,7 +110,8 @@ public final class Comparison {
         Map<String, Shape.Member> special = new HashMap<>();
         Shapes.structOf(declared).members().stream()
                 .filter(column -> column.shape().equals(OpenValues.DOCUMENT)
-                        || (OpenValues.is(column.shape(), byte[].class) && copy.schema().typeOf(column.name()) == String.class))
+                        || (OpenValues.is(column.shape(), byte[].class)
+                                && copy.schema().typeOf(column.name()) == String.class))
                 .forEach(column -> special.put(column.name(), column));
         return copy.withSchema(Shapes.withMembers(
                 copy.schema(),
@@ -158,7 +159,9 @@ public final class Comparison {
             TablePair pair = TablePair.unpack(pairs.get(table));
             Origin<Long, Row> original =
                     source.isPresent() ? source.get().read(pair.source()) : Rows.input(given.from(), pair.source());
-            sides.add(plan.read(original).map(new RowDigests(given, table, pair, true)).stateless());
+            sides.add(plan.read(original)
+                    .map(new RowDigests(given, table, pair, true))
+                    .stateless());
             if (pair.copy().isPresent()) {
                 Table copy = pair.copy().get();
                 Origin<Long, Row> copied =

@@ -1,12 +1,12 @@
 package io.rondo.cli.copy;
 
-import java.time.DateTimeException;
-import java.time.ZoneOffset;
-import java.time.ZoneId;
 import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

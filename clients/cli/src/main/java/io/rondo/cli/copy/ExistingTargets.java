@@ -1,12 +1,9 @@
 package io.rondo.cli.copy;
 
-import java.util.Optional;
-import java.util.HashMap;
-import java.io.IOException;
-import io.rondo.formats.shape.Shape;
-import io.rondo.cli.copy.Transfer.Action;
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.log.Warnings;
+import io.rondo.cli.copy.Transfer.Action;
+import io.rondo.formats.shape.Shape;
 import io.rondo.formats.shape.Shape.Member;
 import io.rondo.formats.table.FileTable;
 import io.rondo.formats.table.Location;
@@ -14,9 +11,12 @@ import io.rondo.formats.table.Schema;
 import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Asks the targets that exist for their types, and tells the user how a copy changes their columns. */
@@ -31,11 +31,16 @@ public final class ExistingTargets {
      * @param typed gets the columns to which the target gives a type
      */
     static Transfer typed(
-            CopyArguments given, List<String> present, Transfer transfer, Optional<OpenValues> values, Set<String> typed)
+            CopyArguments given,
+            List<String> present,
+            Transfer transfer,
+            Optional<OpenValues> values,
+            Set<String> typed)
             throws Exception {
         boolean toFiles = !Location.isAddress(given.to());
         boolean exists = present.contains(transfer.target());
-        Table table = toFiles && transfer.action() == Action.APPEND_NEW ? withHeader(given, transfer) : transfer.table();
+        Table table =
+                toFiles && transfer.action() == Action.APPEND_NEW ? withHeader(given, transfer) : transfer.table();
         boolean guessed = table.schema().isSampled();
         Schema target = Schema.EMPTY;
         if (toFiles && transfer.action().appends()) {
@@ -187,7 +192,9 @@ public final class ExistingTargets {
                 }
                 notices.add("The copy changes the table " + transfer.target() + ": "
                         + String.join("; ", changes.certain()) + "."
-                        + (transfer.action().replaces() && !given.has("incremental") ? " To keep its columns, give --replace-rows in place of --overwrite." : ""));
+                        + (transfer.action().replaces() && !given.has("incremental")
+                                ? " To keep its columns, give --replace-rows in place of --overwrite."
+                                : ""));
             }
             if (withPossible && !changes.possible().isEmpty()) {
                 notices.add("Where its values need it, the copy changes the table " + transfer.target() + ": "

@@ -1,9 +1,5 @@
 package io.rondo.cli.copy;
 
-import java.time.LocalTime;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
-import java.util.Objects;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.ShellWords;
 import io.rondo.command.Command.UsageException;
@@ -21,14 +17,18 @@ import io.rondo.formats.table.Tables;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Settles how documents, bytes and times reach a database, where their column's type leaves that open, and tells the user what
@@ -127,8 +127,9 @@ final class OpenValues {
                         && bare.stream().anyMatch(text -> json.canonical(text).isEmpty()))) {
             return true;
         } else if (!bare.isEmpty()) {
-            Warnings.notice("The strings of the column " + name
-                    + " are taken for the text of JSON, so \"7\" becomes the number 7. Write a string as \"\\\"7\\\"\".");
+            Warnings.notice(
+                    "The strings of the column " + name
+                            + " are taken for the text of JSON, so \"7\" becomes the number 7. Write a string as \"\\\"7\\\"\".");
         }
         return false;
     }
@@ -148,20 +149,33 @@ final class OpenValues {
         List<Member> open = new ArrayList<>(Shapes.structOf(source.schema()).members());
         Set<String> declared = given.declared(source);
         open.removeIf(column -> declared.contains(column.name()));
-        List<Member> texts = open.stream().filter(column -> column.shape().equals(TEXT)).toList();
+        List<Member> texts =
+                open.stream().filter(column -> column.shape().equals(TEXT)).toList();
         if (!ofJson) {
             for (String word : List.of("NULL", "\\N")) {
-                tell(texts, word::equals, "The word " + word + " stays text in %s. If it means null, give -D "
-                        + ShellWords.quoted("rondo.csv=null=" + word) + ".");
+                tell(
+                        texts,
+                        word::equals,
+                        "The word " + word + " stays text in %s. If it means null, give -D "
+                                + ShellWords.quoted("rondo.csv=null=" + word) + ".");
             }
-            tell(texts, ESCAPE.asPredicate(),
+            tell(
+                    texts,
+                    ESCAPE.asPredicate(),
                     "Backslashes stay as they are in %s. If they are escapes, as in a database's export, give -D rondo.csv=backslash-escapes.");
         }
         if (!given.hasServer()) {
-            tell(open.stream().filter(column -> TargetTypes.hasDate(column.shape()) || is(column.shape(), LocalTime.class)).toList(),
+            tell(
+                    open.stream()
+                            .filter(column ->
+                                    TargetTypes.hasDate(column.shape()) || is(column.shape(), LocalTime.class))
+                            .toList(),
                     AS_IN_SQLITE.asMatchPredicate().negate(),
                     "SQLite compares times as text, and those in %s are respelt as 2024-03-05 14:30:00. To keep the file's spelling, give --type COLUMN=String.");
-            tell(texts.stream().filter(column -> !twins.containsKey(column.name())).toList(),
+            tell(
+                    texts.stream()
+                            .filter(column -> !twins.containsKey(column.name()))
+                            .toList(),
                     NUMBER.asMatchPredicate(),
                     "The numbers in %s are written as text, as its other values are.");
         }
@@ -173,7 +187,8 @@ final class OpenValues {
                 .filter(name -> examples.of(name).stream().map(Object::toString).anyMatch(test))
                 .toList();
         if (!names.isEmpty()) {
-            Warnings.notice(notice.formatted((names.size() == 1 ? "the column " : "the columns ") + String.join(", ", names)));
+            Warnings.notice(
+                    notice.formatted((names.size() == 1 ? "the column " : "the columns ") + String.join(", ", names)));
         }
     }
 
@@ -229,7 +244,8 @@ final class OpenValues {
         for (Member column : local) {
             if (given.has("time-zone") && !isLocal(column.shape()) && !is(column.shape(), String.class)) {
                 throw new UsageException(
-                        "The type of " + column.name() + " reads times without a zone as UTC. For --time-zone, give it the type LocalDateTime.",
+                        "The type of " + column.name()
+                                + " reads times without a zone as UTC. For --time-zone, give it the type LocalDateTime.",
                         null);
             }
         }
@@ -238,7 +254,9 @@ final class OpenValues {
                     + String.join(", ", local.stream().map(Member::name).toList()) + " of " + source.name()
                     + " have no zone, and are taken as UTC, although the database's zone is " + zone
                     + ". To name their zone, give --time-zone "
-                    + (CopyArguments.zone(zone).isPresent() ? ShellWords.quoted(zone) : "with one such as Europe/Berlin")
+                    + (CopyArguments.zone(zone).isPresent()
+                            ? ShellWords.quoted(zone)
+                            : "with one such as Europe/Berlin")
                     + ".");
         }
     }

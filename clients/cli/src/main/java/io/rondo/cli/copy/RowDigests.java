@@ -1,6 +1,5 @@
 package io.rondo.cli.copy;
 
-import java.util.function.UnaryOperator;
 import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.base.text.Excerpt;
@@ -16,6 +15,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Turns each row of one side of a comparison into digests of its key and of its values, so that little is shuffled. */
@@ -66,7 +66,8 @@ final class RowDigests implements Mapper<Long, Row, RowDigests.Key, RowDigests.B
         List<Shape.Member> common = new ArrayList<>();
         names.forEach((name, ofCopy) ->
                 common.add(new Shape.Member(name, CanonicalValues.commonType(inSource.get(name), inCopy.get(ofCopy)))));
-        names.forEach((name, ofCopy) -> meanings.add(values.meaning(given, inSource.get(name), inCopy.get(ofCopy), ofSource)));
+        names.forEach((name, ofCopy) ->
+                meanings.add(values.meaning(given, inSource.get(name), inCopy.get(ofCopy), ofSource)));
         this.fields = common.isEmpty()
                 ? List.of()
                 : RowType.of(Shapes.schemaOf(common).rowClass()).fields();
@@ -87,7 +88,9 @@ final class RowDigests implements Mapper<Long, Row, RowDigests.Key, RowDigests.B
         List<String> spelt = new ArrayList<>(columns.size());
         for (int i = 0; i < columns.size(); i++) {
             Object value = row.get(columns.get(i));
-            spelt.add(values.spell(value == null ? null : meanings.get(i).apply(value), fields.get(i).type()));
+            spelt.add(values.spell(
+                    value == null ? null : meanings.get(i).apply(value),
+                    fields.get(i).type()));
         }
         String whole = String.join(", ", spelt);
         String id = key.isEmpty() ? whole : key.stream().map(spelt::get).collect(Collectors.joining(", "));

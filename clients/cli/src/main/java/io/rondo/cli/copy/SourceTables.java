@@ -1,18 +1,16 @@
 package io.rondo.cli.copy;
 
-import java.util.function.Function;
-import java.util.Collection;
-import io.rondo.formats.preview.Examples;
-import io.rondo.engine.planned.position.ConsumedFiles;
-import io.rondo.engine.planned.job.PositionDirectory;
-import io.rondo.engine.data.storage.Storage;
-import io.rondo.engine.data.storage.JobStorages;
-import io.rondo.base.config.SettingKey;
-import io.rondo.api.io.FileSlice;
 import io.rondo.api.IllegalPlan;
+import io.rondo.api.io.FileSlice;
+import io.rondo.base.config.SettingKey;
 import io.rondo.base.error.RondoException;
 import io.rondo.command.Command.UsageException;
+import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.job.PositionDirectory;
+import io.rondo.engine.planned.position.ConsumedFiles;
 import io.rondo.formats.file.Note;
+import io.rondo.formats.preview.Examples;
 import io.rondo.formats.preview.FileFormat;
 import io.rondo.formats.table.FileTable;
 import io.rondo.formats.table.Location;
@@ -25,6 +23,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -116,7 +116,8 @@ final class SourceTables {
                     } else {
                         notes.accept(note);
                     }
-                }, readFiles(settings));
+                },
+                readFiles(settings));
         files = Optional.of(found);
         return found.table();
     }
@@ -130,7 +131,10 @@ final class SourceTables {
         String place = FileTable.uri(given.one("incremental").orElseThrow());
         Collection<ConsumedFiles> inputs;
         try {
-            inputs = new PositionDirectory(storages.apply(place), place).read().files().values();
+            inputs = new PositionDirectory(storages.apply(place), place)
+                    .read()
+                    .files()
+                    .values();
         } catch (RondoException leftToThePlanner) { // which first finishes dead runs
             return file -> false;
         }

@@ -1,6 +1,5 @@
 package io.rondo.cli.copy;
 
-import io.rondo.formats.table.Shapes;
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -14,6 +13,7 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.formats.file.Note;
 import io.rondo.formats.table.FileTable;
 import io.rondo.formats.table.Location;
+import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
 import io.rondo.formats.table.Tables.Role;

@@ -78,8 +78,9 @@ public final class CountedWarnings {
     public static List<String> of(Map<String, Long> counters) {
         List<String> warnings = failing(counters);
         if (counters.containsKey(CounterNames.NOTHING_GOOD)) {
-            warnings.add("All rows of an input, or all for a table, were set aside as bad. The rejects give the reasons."
-                    + " To fail in that case, give --fail-on-nothing-good.");
+            warnings.add(
+                    "All rows of an input, or all for a table, were set aside as bad. The rejects give the reasons."
+                            + " To fail in that case, give --fail-on-nothing-good.");
         }
         return warnings;
     }

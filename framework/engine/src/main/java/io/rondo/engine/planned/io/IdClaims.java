@@ -1,9 +1,9 @@
 package io.rondo.engine.planned.io;
 
-import io.rondo.engine.planned.io.RunLedger.Spellings;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
+import io.rondo.engine.planned.io.RunLedger.Spellings;
 import io.rondo.engine.planned.load.Evidence.Commit;
 import io.rondo.engine.planned.load.Evidence.Fate;
 import io.rondo.engine.planned.load.Evidence.Target;
@@ -178,7 +178,10 @@ public final class IdClaims {
     void claim(String id, String job, Optional<String> input, long passed) throws IOException {
         ledger.put(
                 ofJob(id, job) + CLAIM,
-                spellings().stream().flatMap(name -> name.written().stream()).map(RunLedger::digest).collect(Collectors.joining(" "))
+                spellings().stream()
+                                .flatMap(name -> name.written().stream())
+                                .map(RunLedger::digest)
+                                .collect(Collectors.joining(" "))
                         + input.map(digest ->
                                         "\ninput=" + digest + " id=" + URLEncoder.encode(id, StandardCharsets.UTF_8))
                                 .orElse(""));
@@ -209,9 +212,8 @@ public final class IdClaims {
                             () -> table.inspect(Optional.empty()).hasRows().orElse(true),
                             true)) {
                 ledger.put(key, "");
-                ledger.remove(keys.stream()
-                        .filter(old -> old.startsWith(prefix))
-                        .toList());
+                ledger.remove(
+                        keys.stream().filter(old -> old.startsWith(prefix)).toList());
             }
         }
     }

@@ -1,13 +1,9 @@
 package io.rondo.engine.planned.job;
 
-import java.nio.charset.StandardCharsets;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.ShellWords;
 import io.rondo.engine.data.storage.BucketLayout;
-import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.HiddenNames;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.io.IdClaims;
@@ -17,11 +13,13 @@ import io.rondo.engine.planned.load.Evidence.Fate;
 import io.rondo.engine.planned.load.Evidence.Target;
 import io.rondo.engine.planned.position.Position;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,8 +55,9 @@ public record IdList(Storage storage, String directory, Position ids, boolean re
 
         /** @param success the marker of the list, which is that of the last load */
         Note completedBy(byte[] success) {
-            boolean wrote =
-                    WROTE_ROWS.matcher(new String(success, StandardCharsets.UTF_8)).find();
+            boolean wrote = WROTE_ROWS
+                    .matcher(new String(success, StandardCharsets.UTF_8))
+                    .find();
             return submission.isEmpty()
                     ? new Note(wrote ? trace : Trace.NO_ROWS, ListedFiles.submission(success), input)
                     : this;
@@ -91,7 +90,9 @@ public record IdList(Storage storage, String directory, Position ids, boolean re
     }
 
     private static Stream<Note> notes(String words) {
-        return Stream.ofNullable(words).flatMap(all -> Stream.of(all.split(" "))).map(Note::parse);
+        return Stream.ofNullable(words)
+                .flatMap(all -> Stream.of(all.split(" ")))
+                .map(Note::parse);
     }
 
     private static String words(Stream<Note> notes) {
@@ -128,7 +129,8 @@ public record IdList(Storage storage, String directory, Position ids, boolean re
         String uri = directory.replaceFirst("/$", "");
         try {
             if (!BucketLayout.isTaken(storage, uri)) { // a job that adds to a directory sets it aside for a moment
-                return storage.stat(HiddenNames.beside(uri) + HiddenNames.RESERVED).isPresent()
+                return storage.stat(HiddenNames.beside(uri) + HiddenNames.RESERVED)
+                                        .isPresent()
                                 || BucketLayout.isTaken(storage, uri)
                         ? Fate.INTACT
                         : Fate.REMOVED;

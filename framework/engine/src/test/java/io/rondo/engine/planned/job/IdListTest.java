@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.planned.io.RunLedger;
-import io.rondo.engine.planned.load.Evidence.Fate;
 import io.rondo.engine.planned.position.Position;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

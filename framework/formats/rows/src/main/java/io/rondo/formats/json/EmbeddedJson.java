@@ -1,22 +1,22 @@
 package io.rondo.formats.json;
 
-import java.util.StringJoiner;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.Map;
-import java.math.BigDecimal;
-import io.rondo.engine.executed.connector.Connectors;
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 
 /** Reads a record, a list or a map from a text of JSON, such as a database's column. For one thread. */
 public final class EmbeddedJson {

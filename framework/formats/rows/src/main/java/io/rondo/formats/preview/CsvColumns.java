@@ -153,11 +153,12 @@ class CsvColumns extends GuessedSample<List<String>> {
         remarks.forEach(notes);
         otherOptions.map(Note::refusal).ifPresent(notes);
         if (widest > MAX_COLUMNS) {
-            notes.accept(Note.refusal(request.lossless()
-                    ? "It has " + widest + " columns, and the limit is " + MAX_COLUMNS
-                            + ". Divide it, or write a program whose record names the columns that you need."
-                    : "Only the first " + MAX_COLUMNS + " of " + widest
-                    + " columns are looked at. A record can name any of them."));
+            notes.accept(Note.refusal(
+                    request.lossless()
+                            ? "It has " + widest + " columns, and the limit is " + MAX_COLUMNS
+                                    + ". Divide it, or write a program whose record names the columns that you need."
+                            : "Only the first " + MAX_COLUMNS + " of " + widest
+                                    + " columns are looked at. A record can name any of them."));
         }
         List<Shape.Member> members = new ArrayList<>();
         Map<String, Doubt> doubts = new LinkedHashMap<>();

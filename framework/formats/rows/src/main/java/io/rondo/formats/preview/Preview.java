@@ -58,7 +58,13 @@ public record Preview(
      * @param notes those that do not concern the record
      *
      */
-    public record Findings(Shape.Struct columns, TableLayout layout, boolean guessed, int files, List<Note> notes, Examples examples) {}
+    public record Findings(
+            Shape.Struct columns,
+            TableLayout layout,
+            boolean guessed,
+            int files,
+            List<Note> notes,
+            Examples examples) {}
 
     /** @param type as Java names it */
     public record Column(String name, String type, boolean fromDirectory) {}
@@ -144,7 +150,12 @@ public record Preview(
                 "plan.read(" + sample.input(RecordSource.literal(request.path())) + named + ")" + sample.afterRead(),
                 notes.stream().map(Note::text).distinct().toList(),
                 new Findings(
-                        new Shape.Struct(members), sample.layout(), sample instanceof GuessedSample, seen, remarks, sample.examples));
+                        new Shape.Struct(members),
+                        sample.layout(),
+                        sample instanceof GuessedSample,
+                        seen,
+                        remarks,
+                        sample.examples));
     }
 
     private static Sample sample(FileFormat format, FileSlice first, Request request) {

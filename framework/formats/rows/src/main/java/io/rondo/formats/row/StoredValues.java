@@ -1,8 +1,5 @@
 package io.rondo.formats.row;
 
-import java.util.List;
-import java.util.HexFormat;
-import java.util.Optional;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.Utf8;
 import java.nio.ByteBuffer;
@@ -14,6 +11,9 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /**

@@ -69,7 +69,9 @@ final class TextParsers {
             case "java.lang.String" -> text -> text;
             case "java.lang.Boolean" -> TextParsers::bool;
             case "java.lang.Character" -> TextParsers::character;
-            case "byte[]" -> text -> StoredValues.hex(text).orElseGet(() -> Base64.getDecoder().decode(text));
+            case "byte[]" ->
+                text -> StoredValues.hex(text)
+                        .orElseGet(() -> Base64.getDecoder().decode(text));
             case "java.util.UUID" -> TextParsers::uuid;
             case "java.net.URI" -> URI::create;
             case "java.time.LocalDate" -> TimeTexts::date;

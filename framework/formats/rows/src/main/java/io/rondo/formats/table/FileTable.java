@@ -1,7 +1,5 @@
 package io.rondo.formats.table;
 
-import java.util.function.Predicate;
-import io.rondo.formats.preview.Examples;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
@@ -14,6 +12,7 @@ import io.rondo.engine.planned.job.WholeFiles;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.csv.GridOptions;
 import io.rondo.formats.file.Note;
+import io.rondo.formats.preview.Examples;
 import io.rondo.formats.preview.FileFormat;
 import io.rondo.formats.preview.Preview;
 import io.rondo.formats.preview.TableLayout;
@@ -26,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,7 +56,8 @@ public final class FileTable {
             Map<String, String> settings,
             Consumer<Note> notes)
             throws IOException {
-        return survey(path, format, sample, sheet, settings, notes, file -> false).table();
+        return survey(path, format, sample, sheet, settings, notes, file -> false)
+                .table();
     }
 
     /** @param isRead the files that the job will leave out. They are opened only for the sample, and so add no column. */
@@ -100,8 +101,8 @@ public final class FileTable {
                 new Preview.Request(path, Optional.of(preview.format()), options, 0, sample, sheet, true));
         for (FileSlice file : files.subList(found.files(), files.size())) {
             if (!isRead.test(file)) {
- later.add(file);
-}
+                later.add(file);
+            }
         }
         // Even if the sample has all rows, the job may read files that it has not seen.
         var table = new Table(
@@ -121,7 +122,9 @@ public final class FileTable {
 
     /** The header of the newest of a directory's files of CSV; empty without such a file. */
     public static List<String> header(String directory) throws IOException {
-        return newest(directory, "csv|tsv").map(found -> found.columns().names()).orElse(List.of());
+        return newest(directory, "csv|tsv")
+                .map(found -> found.columns().names())
+                .orElse(List.of());
     }
 
     private static Optional<Preview.Findings> newest(String directory, String suffixes) throws IOException {

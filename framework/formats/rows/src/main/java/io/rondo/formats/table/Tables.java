@@ -1,15 +1,15 @@
 package io.rondo.formats.table;
 
-import java.util.function.UnaryOperator;
-import java.time.ZoneId;
 import io.rondo.api.DoNotImplement;
 import io.rondo.api.Internal;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * The tables of a database's schema or of an Iceberg namespace. All names are text, not SQL. Only the methods that may throw
