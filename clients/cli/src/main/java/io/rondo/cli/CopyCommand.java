@@ -153,11 +153,12 @@ public final class CopyCommand extends Command {
                     for (Map.Entry<String, String> setting : ofJob.entrySet()) {
                         jobs = jobs.setting(setting.getKey(), setting.getValue());
                     }
-                    return compare(comparison(given, engine), jobs, reporting, line);
+                    return compare(comparison(given, engine, line), jobs, reporting, line);
                 }
                 Survey.Result found = settings.has(SettingKey.RUN_ID) && !line.hasOption("dry-run")
                         ? surveyForRetry(given, engine, ofSurvey)
                         : survey(given, engine);
+                tellAssumptions(found, line);
                 if (!ofSurvey.containsKey(JobPlan.TAKEN)) { // such a job changes nothing
                     tellChanges(given, found, engine, line.hasOption("dry-run") || onCluster);
                 }
@@ -213,12 +214,13 @@ public final class CopyCommand extends Command {
         };
     }
 
-    private static Comparison comparison(CopyArguments given, Engine engine) {
+    private static Comparison comparison(CopyArguments given, Engine engine, CommandLine line) {
         JobStorages.Use files = JobStorages.use(engine::storage);
         try (files;
                 Warnings.Watch warnings = Warnings.watch(engine.settings().flag(SettingKey.FAIL_ON_WARNING))) {
             Survey.Result found = Survey.of(given, engine.settings().jobSettings());
             warnings.check(List.of());
+            tellAssumptions(found, line);
             return Comparison.of(given, found.transfers());
         }
     }
@@ -263,6 +265,12 @@ public final class CopyCommand extends Command {
             }
             ofJob.put(JobPlan.TAKEN, e.getMessage());
             return survey(given.overwriting(), engine);
+        }
+    }
+
+    private static void tellAssumptions(Survey.Result found, CommandLine line) {
+        if (!line.hasOption("quiet")) {
+            found.assumptions().forEach(Warnings::notice);
         }
     }
 

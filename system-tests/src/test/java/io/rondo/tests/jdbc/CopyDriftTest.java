@@ -107,7 +107,7 @@ class CopyDriftTest extends ReadDatabases {
         put("in.jsonl", same + "{\"id\":3,\"a\":{\"b\":[1,2]}}\n");
         copy(0, "@in.jsonl " + target);
         put("in.jsonl", same + "{\"id\":3,\"a\":{\"b\":[2,1]}}\n");
-        String row = target.startsWith("jdbc:") ? "1 [3, \"{\\\"b\\\":[%d,%d]}\"]" : "1 [3, ([%d, %d], null)]";
+        String row = target.startsWith("jdbc:") ? "1 [3, {b:[%d,%d]}]" : "1 [3, ([%d, %d], null)]";
         assertEquals(
                 List.of(row.formatted(2, 1), row.formatted(1, 2), "0 []"),
                 differences(copy(1, "@in.jsonl --compare " + target).at("/tables/0")));

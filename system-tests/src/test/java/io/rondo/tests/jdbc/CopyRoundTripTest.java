@@ -51,7 +51,7 @@ class CopyRoundTripTest extends CopyCommands {
         Map<String, String> named = new TreeMap<>();
         String file = "@back." + format;
         String dialect = kind == Kind.MARIADB && tool.equals("own") && format.equals("csv")
-                ? " -D rondo.csv=null=NULL -D rondo.csv=backslash-escapes"
+                ? " -D rondo.csv=null=NULL -D rondo.csv=quote=none -D rondo.csv=backslash-escapes"
                 : "";
         while (true) { // a refusal names one column, so the others get another try
             create(kind, left);
@@ -144,7 +144,14 @@ class CopyRoundTripTest extends CopyCommands {
                         + "INSERT INTO awkward VALUES " + rows);
     }
 
-    /** MariaDB would write bits and padded numbers as no JSON allows. */
+    /** MariaDB would write bits, bytes and padded numbers as no JSON allows. */
+    private static String forJson(Column column) {
+        if (column.type().matches("blob|binary.*")) {
+            return "TO_BASE64(" + column.name() + ")";
+        }
+        return column.name() + (column.type().matches("bit.*|.*zerofill|year") ? " + 0" : "");
+    }
+
     private static void export(Kind kind, List<Column> columns, Path file) throws Exception {
         boolean csv = file.toString().endsWith(".csv");
         List<String> lines =
@@ -164,10 +171,7 @@ class CopyRoundTripTest extends CopyCommands {
                                         "SELECT JSON_OBJECT('id', id, "
                                                 + joined(
                                                         columns,
-                                                        column -> "'" + column.name() + "', " + column.name()
-                                                                + (column.type().matches("bit.*|.*zerofill")
-                                                                        ? " + 0"
-                                                                        : ""))
+                                                        column -> "'" + column.name() + "', " + forJson(column))
                                                 + ") FROM awkward;");
                     case SQLITE ->
                         databases.client(

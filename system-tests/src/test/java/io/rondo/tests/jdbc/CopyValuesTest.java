@@ -92,6 +92,8 @@ class CopyValuesTest extends CopyCommands {
         assertEquals(List.of(), said);
         sql(kind, postgres ? "ALTER ROLE etl SET timezone = 'Europe/Berlin'" : "SET GLOBAL time_zone = '+02:00'");
         try {
+            load(0, csv, into + " --quiet");
+            assertEquals(List.of(), said);
             load(0, csv, into + " --fail-on-warning");
             assertSaid("The times in sold, mixed of in have no zone, and are taken as UTC");
             String advice = postgres ? "--time-zone Europe/Berlin" : "--time-zone +02:00";
@@ -189,8 +191,11 @@ class CopyValuesTest extends CopyCommands {
         load(0, tsv, into);
         assertSaid("in the column who. If it means null, give -D rondo.csv=null=NULL.");
         assertSaid("in the column what. If they are escapes");
-        load(0, tsv, into + " -D rondo.csv=null=NULL -D rondo.csv=backslash-escapes");
+        load(0, tsv, into + " --quiet");
         assertEquals(List.of(), said);
+        load(0, tsv, into + " -D rondo.csv=null=NULL -D rondo.csv=quote=none -D rondo.csv=backslash-escapes");
+        assertThat(said).hasSize(1);
+        assertSaid("The word NULL is read as null in the column who,");
         assertEquals(List.of("a\\b"), rows(Kind.SQLITE, "SELECT what FROM notes WHERE who IS NULL"));
     }
 
@@ -287,7 +292,16 @@ class CopyValuesTest extends CopyCommands {
 
     /** The sample ends in the first file, so the second gives its column only to the first run. */
     @ParameterizedTest
-    @ValueSource(strings = {"@out", "@out --format csv", "@out --format json", "jdbc:sqlite:@a.db", LAKE})
+    @ValueSource(
+            strings = {
+                "@out",
+                "@out --type tip=String",
+                "@out --format csv",
+                "@out --format csv -D rondo.output-compression=gzip",
+                "@out --format json",
+                "jdbc:sqlite:@a.db",
+                LAKE
+            })
     void aColumnOfAnOldFileStaysInTheTarget(String target) throws Exception {
         Files.createDirectory(directory.resolve("in"));
         String command = "@in --incremental @position --sample 1 --fail-on-warning " + target;

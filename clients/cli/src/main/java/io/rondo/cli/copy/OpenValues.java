@@ -3,14 +3,17 @@ package io.rondo.cli.copy;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.ShellWords;
 import io.rondo.command.Command.UsageException;
+import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.json.EmbeddedJson;
 import io.rondo.formats.preview.Examples;
+import io.rondo.formats.preview.FileFormat;
 import io.rondo.formats.row.Losses;
 import io.rondo.formats.row.StoredValues;
 import io.rondo.formats.row.TargetForm;
 import io.rondo.formats.shape.Shape;
 import io.rondo.formats.shape.Shape.Member;
 import io.rondo.formats.shape.Shape.Scalar;
+import io.rondo.formats.table.FileTable;
 import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
@@ -55,16 +58,26 @@ final class OpenValues {
     private final Tables target;
     private final Examples examples;
     private final boolean ofJson;
+    private final CsvOptions dialect;
+    private final List<String> assumptions = new ArrayList<>();
     private final EmbeddedJson json = new EmbeddedJson();
 
     /** Null until the database is asked; empty for UTC. */
     private String zone;
 
-    OpenValues(CopyArguments given, Tables target, Examples examples, boolean ofJson) {
+    /** @param files empty if the source is a database or a catalog */
+    OpenValues(CopyArguments given, Tables target, Optional<FileTable.Found> files) {
         this.given = given;
         this.target = target;
-        this.examples = examples;
-        this.ofJson = ofJson;
+        this.examples = files.map(FileTable.Found::examples).orElseGet(Examples::new);
+        this.ofJson = files.filter(found -> found.layout().format() == FileFormat.JSON)
+                .isPresent();
+        this.dialect = files.map(found -> found.layout().options()).orElse(CsvOptions.DEFAULT);
+    }
+
+    /** The notices so far. Each may concern a copy that is right. */
+    List<String> assumptions() {
+        return assumptions;
     }
 
     /**
@@ -127,7 +140,7 @@ final class OpenValues {
                         && bare.stream().anyMatch(text -> json.canonical(text).isEmpty()))) {
             return true;
         } else if (!bare.isEmpty()) {
-            Warnings.notice(
+            assumptions.add(
                     "The strings of the column " + name
                             + " are taken for the text of JSON, so \"7\" becomes the number 7. Write a string as \"\\\"7\\\"\".");
         }
@@ -151,18 +164,27 @@ final class OpenValues {
         open.removeIf(column -> declared.contains(column.name()));
         List<Member> texts =
                 open.stream().filter(column -> column.shape().equals(TEXT)).toList();
-        if (!ofJson) {
+        boolean quotes = !"none".equals(dialect.others().get("quote"));
+        if (!quotes && dialect.nullText().matches("\\w+")) {
+            tell(
+                    texts,
+                    examples::hasNull,
+                    "The word " + dialect.nullText()
+                            + " is read as null in %s, even where it was a text, since the file has no quotes to tell them apart.");
+        } else if (!ofJson) {
             for (String word : List.of("NULL", "\\N")) {
                 tell(
                         texts,
-                        word::equals,
+                        has(word::equals),
                         "The word " + word + " stays text in %s. If it means null, give -D "
                                 + ShellWords.quoted("rondo.csv=null=" + word) + ".");
             }
+        }
+        if (!ofJson && !dialect.others().containsKey("backslash-escapes")) {
             tell(
                     texts,
-                    ESCAPE.asPredicate(),
-                    "Backslashes stay as they are in %s. If they are escapes, as in a database's export, give -D rondo.csv=backslash-escapes.");
+                    has(ESCAPE.asPredicate()),
+                    "Backslashes stay as they are in %s. If they are escapes, as in a database's export, give -D rondo.csv='quote=none backslash-escapes'.");
         }
         if (!given.hasServer()) {
             tell(
@@ -170,24 +192,26 @@ final class OpenValues {
                             .filter(column ->
                                     TargetTypes.hasDate(column.shape()) || is(column.shape(), LocalTime.class))
                             .toList(),
-                    AS_IN_SQLITE.asMatchPredicate().negate(),
+                    has(AS_IN_SQLITE.asMatchPredicate().negate()),
                     "SQLite compares times as text, and those in %s are respelt as 2024-03-05 14:30:00. To keep the file's spelling, give --type COLUMN=String.");
             tell(
                     texts.stream()
                             .filter(column -> !twins.containsKey(column.name()))
                             .toList(),
-                    NUMBER.asMatchPredicate(),
+                    has(NUMBER.asMatchPredicate()),
                     "The numbers in %s are written as text, as its other values are.");
         }
     }
 
+    /** Tests whether the sample has such a value in a column. */
+    private Predicate<String> has(Predicate<String> value) {
+        return name -> examples.of(name).stream().map(Object::toString).anyMatch(value);
+    }
+
     private void tell(List<Member> columns, Predicate<String> test, String notice) {
-        List<String> names = columns.stream()
-                .map(Member::name)
-                .filter(name -> examples.of(name).stream().map(Object::toString).anyMatch(test))
-                .toList();
+        List<String> names = columns.stream().map(Member::name).filter(test).toList();
         if (!names.isEmpty()) {
-            Warnings.notice(
+            assumptions.add(
                     notice.formatted((names.size() == 1 ? "the column " : "the columns ") + String.join(", ", names)));
         }
     }
@@ -204,7 +228,7 @@ final class OpenValues {
         String accept = " To keep the text, give --type " + ShellWords.quoted(name + "=String") + ".";
         if (texts.isEmpty()) {
             if (examples.isPartial() && examples.of(name).isEmpty()) {
-                Warnings.notice(fact + ", unless it is like \\x01ff. If it is Base64, give " + option + ".");
+                assumptions.add(fact + ", unless it is like \\x01ff. If it is Base64, give " + option + ".");
             }
         } else if (texts.stream().allMatch(HEXADECIMAL.asMatchPredicate())) {
             Warnings.mild(fact + ", but looks like hexadecimal digits. Write bytes as \\x01ff." + accept);
@@ -212,7 +236,7 @@ final class OpenValues {
                 && !texts.stream().allMatch(PLAIN.asMatchPredicate())) {
             Warnings.mild(fact + ", but looks like Base64. To decode it, give " + option + "." + accept);
         } else {
-            Warnings.notice(fact + ". For other bytes, write them as \\x01ff, or in Base64 with " + option + ".");
+            assumptions.add(fact + ". For other bytes, write them as \\x01ff, or in Base64 with " + option + ".");
         }
     }
 
@@ -250,7 +274,7 @@ final class OpenValues {
             }
         }
         if (!local.isEmpty() && !given.has("time-zone") && !zone().isEmpty()) {
-            Warnings.notice("The times in "
+            assumptions.add("The times in "
                     + String.join(", ", local.stream().map(Member::name).toList()) + " of " + source.name()
                     + " have no zone, and are taken as UTC, although the database's zone is " + zone
                     + ". To name their zone, give --time-zone "

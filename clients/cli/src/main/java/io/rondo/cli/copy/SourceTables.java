@@ -10,7 +10,6 @@ import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.job.PositionDirectory;
 import io.rondo.engine.planned.position.ConsumedFiles;
 import io.rondo.formats.file.Note;
-import io.rondo.formats.preview.Examples;
 import io.rondo.formats.preview.FileFormat;
 import io.rondo.formats.table.FileTable;
 import io.rondo.formats.table.Location;
@@ -56,11 +55,7 @@ final class SourceTables {
 
     /** For the tables that were found. */
     OpenValues valuesFor(Tables database) {
-        return new OpenValues(
-                given,
-                database,
-                files.map(FileTable.Found::examples).orElseGet(Examples::new),
-                files.filter(found -> found.format() == FileFormat.JSON).isPresent());
+        return new OpenValues(given, database, files);
     }
 
     /** @param notes gets the remarks on columns that are left as text, for {@link #tell} */
@@ -103,7 +98,21 @@ final class SourceTables {
         return typed;
     }
 
+    /** The files that earlier runs have read are opened only for the sample, or for a column that {@code --type} names. */
     private Table ofFiles(Map<String, String> settings, Consumer<Note> notes) throws IOException {
+        if (given.has("incremental")) {
+            Table table = ofFiles(settings, notes, readFiles(settings));
+            if (given.pairs("type").keySet().stream()
+                    .allMatch(named -> named.equals("*")
+                            || CopyArguments.column(table, named).isPresent())) {
+                return table;
+            }
+        }
+        return ofFiles(settings, notes, file -> false);
+    }
+
+    private Table ofFiles(Map<String, String> settings, Consumer<Note> notes, Predicate<FileSlice> isRead)
+            throws IOException {
         FileTable.Found found = FileTable.survey(
                 given.from(),
                 given.one("from-format").map(word -> FileFormat.valueOf(word.toUpperCase(Locale.ROOT))),
@@ -117,16 +126,13 @@ final class SourceTables {
                         notes.accept(note);
                     }
                 },
-                readFiles(settings));
+                isRead);
         files = Optional.of(found);
         return found.table();
     }
 
     /** The files that earlier runs have read, and this one will leave out. The planner refuses a position of other files. */
     private Predicate<FileSlice> readFiles(Map<String, String> settings) {
-        if (!given.has("incremental")) {
-            return file -> false;
-        }
         Function<String, Storage> storages = JobStorages.find().orElseThrow();
         String place = FileTable.uri(given.one("incremental").orElseThrow());
         Collection<ConsumedFiles> inputs;

@@ -51,6 +51,7 @@ public final class Survey {
     private final Set<String> documents = new HashSet<>();
 
     private List<String> present = List.of();
+    private List<String> assumptions = List.of();
     private int spareStages;
     private boolean beginsMirror;
 
@@ -64,8 +65,9 @@ public final class Survey {
      * What a copy is to do.
      *
      * @param isIdle whether an inbox is empty. Its job is planned all the same, to finish dead runs, but has no true columns.
+     * @param assumptions notices on how values are read. They may concern a copy that is right, so a quiet one omits them.
      */
-    public record Result(List<Transfer> transfers, boolean isIdle) {
+    public record Result(List<Transfer> transfers, boolean isIdle, List<String> assumptions) {
         /** Those that the job needs besides the user's. */
         public Map<String, String> settings(CopyArguments given) {
             if (isIdle) {
@@ -100,7 +102,7 @@ public final class Survey {
         notes.forEach(note -> source.tell(note, survey::isTyped));
         orRefuse("input-unreadable", unreadable, () -> survey.noticesOfSource(transfers))
                 .forEach(Warnings::notice);
-        return new Result(transfers, isIdle);
+        return new Result(transfers, isIdle, survey.assumptions);
     }
 
     private boolean isTyped(String path) {
@@ -190,6 +192,7 @@ public final class Survey {
                     .forEach(column -> documents.add(column.name()));
             transfers.add(transfer);
         }
+        assumptions = values.map(OpenValues::assumptions).orElse(List.of());
         List<String> existing = transfers.stream()
                 .map(Transfer::target)
                 .filter(present::contains)

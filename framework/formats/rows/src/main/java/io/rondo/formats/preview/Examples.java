@@ -1,9 +1,11 @@
 package io.rondo.formats.preview;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * For each column of a sample, the first value of each form. Texts that differ only in their digits have one form, so a rare
@@ -16,11 +18,14 @@ public final class Examples {
     private static final int MAX_CHARS = 1000;
 
     private final Map<String, Map<Integer, Object>> columns = new HashMap<>();
+    private final Set<String> withNulls = new HashSet<>();
     private boolean partial;
 
     void add(String column, Object value) {
         Map<Integer, Object> forms = columns.computeIfAbsent(column, first -> new LinkedHashMap<>());
-        if (value != null && forms.size() < MAX_FORMS) {
+        if (value == null) {
+            withNulls.add(column);
+        } else if (forms.size() < MAX_FORMS) {
             forms.putIfAbsent(formOf(value), value);
         }
     }
@@ -54,6 +59,10 @@ public final class Examples {
     /** Texts, and from JSON also numbers, booleans, lists and maps. None for a format that declares its types. */
     public List<Object> of(String column) {
         return List.copyOf(columns.getOrDefault(column, Map.of()).values());
+    }
+
+    public boolean hasNull(String column) {
+        return withNulls.contains(column);
     }
 
     public List<String> textsOf(String column) {

@@ -41,7 +41,7 @@ public final class FileTable {
     private FileTable() {}
 
     /** A table of files, and what its sample has shown. */
-    public record Found(Table table, FileFormat format, Examples examples) {}
+    public record Found(Table table, TableLayout layout, Examples examples) {}
 
     /**
      * Looks at the files, with the storages of this thread's job. Refuses those of which a column would be lost.
@@ -110,7 +110,7 @@ public final class FileTable {
                 Shapes.lossless(later.schema(), type -> found.guessed() && type != String.class),
                 List.of(),
                 found.layout().words());
-        return new Found(table, preview.format(), found.examples());
+        return new Found(table, found.layout(), found.examples());
     }
 
     /** The columns that the newest of a directory's files declares. Empty without files, or if their format declares none. */
@@ -122,7 +122,7 @@ public final class FileTable {
 
     /** The header of the newest of a directory's files of CSV; empty without such a file. */
     public static List<String> header(String directory) throws IOException {
-        return newest(directory, "csv|tsv")
+        return newest(directory, "[ct]sv(\\.\\w+)?")
                 .map(found -> found.columns().names())
                 .orElse(List.of());
     }
