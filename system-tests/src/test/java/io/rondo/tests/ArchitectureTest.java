@@ -342,6 +342,20 @@ class ArchitectureTest {
     }
 
     @Test
+    void onlyOneClassNamesTheDialectsOfDatabases() {
+        for (String dialect : List.of("io.rondo.jdbc.postgres", "io.rondo.jdbc.mariadb", "io.rondo.jdbc.sqlite")) {
+            check(noClasses()
+                    .that()
+                    .resideOutsideOfPackage(dialect)
+                    .and()
+                    .haveNameNotMatching("io\\.rondo\\.jdbc\\.Dialects(\\$.*)?")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage(dialect));
+        }
+    }
+
+    @Test
     void examplesUseOnlyTheApi() {
         check(noClasses()
                 .that()

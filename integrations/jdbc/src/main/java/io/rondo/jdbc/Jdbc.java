@@ -5,6 +5,9 @@ import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.table.Tables;
+import io.rondo.jdbc.connection.Database;
+import io.rondo.jdbc.read.Reading;
+import io.rondo.jdbc.sql.SqlWords;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
@@ -39,7 +42,7 @@ public final class Jdbc {
      * @throws IllegalPlan if it is none
      */
     public static Jdbc database(String url) {
-        return new Jdbc(new Database(new JdbcUrl(url), () -> null, Optional.empty(), Database.Limits.DEFAULT));
+        return new Jdbc(new Database(Dialects.url(url), () -> null, Optional.empty(), Database.Limits.DEFAULT));
     }
 
     /**
@@ -58,7 +61,7 @@ public final class Jdbc {
      * @throws IllegalPlan if it is no such id, or the database is not PostgreSQL
      */
     public Jdbc snapshot(String id) {
-        if (!database.url().isPostgres() || !id.matches("[0-9A-F-]+")) {
+        if (!Reading.of(database.dialect()).isSnapshotId(id)) {
             throw new IllegalPlan(id + " is no snapshot of " + database.url()
                     + ". Give what SELECT pg_export_snapshot() returns in PostgreSQL.");
         }
@@ -201,7 +204,7 @@ public final class Jdbc {
      * @throws IllegalPlan also if the mode names a component that the record lacks
      */
     public <R> Sink<Object, R> table(String table, Class<R> type, WriteMode mode) {
-        return new TableSink<>(database, table, RowType.of(type), mode);
+        return new TableSink<>(database, table, RowType.of(type), mode.rules());
     }
 
     /** The tables of the connection's schema, for rows without a record. */

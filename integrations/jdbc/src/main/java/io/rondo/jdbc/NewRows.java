@@ -12,6 +12,22 @@ import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.engine.planned.io.TrackedSource;
 import io.rondo.engine.planned.position.PositionCommands;
 import io.rondo.engine.recorded.reject.RejectingSource;
+import io.rondo.jdbc.connection.Link;
+import io.rondo.jdbc.connection.Session;
+import io.rondo.jdbc.read.Census;
+import io.rondo.jdbc.read.Clause;
+import io.rondo.jdbc.read.DatabaseClock;
+import io.rondo.jdbc.read.JobSnapshots;
+import io.rondo.jdbc.read.Key;
+import io.rondo.jdbc.read.OpenWriters;
+import io.rondo.jdbc.read.Range;
+import io.rondo.jdbc.read.Relation;
+import io.rondo.jdbc.read.SourceColumn;
+import io.rondo.jdbc.read.TableReader;
+import io.rondo.jdbc.read.Ties;
+import io.rondo.jdbc.read.Versions;
+import io.rondo.jdbc.read.Watermark;
+import io.rondo.jdbc.sql.SqlWords;
 import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
@@ -110,16 +126,9 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         });
     }
 
-    /** PostgreSQL's number of a column tells it from an earlier one with the same name and type. */
     private List<TrackedSource.Column> columns(Relation relation) throws SQLException {
         List<SourceColumn> present = relation.columnsFor(all.type());
-        List<String> numbers = relation.session().dialect() == Dialect.POSTGRES && relation.isTable()
-                ? relation.session()
-                        .texts(
-                                "SELECT ' #' || attnum FROM pg_attribute WHERE attrelid = to_regclass(?)"
-                                        + " AND attnum > 0 AND NOT attisdropped ORDER BY attnum",
-                                relation.sql())
-                : List.of();
+        List<String> numbers = relation.catalog().columnNumbers(relation);
         BitSet read = new BitSet();
         IntStream.of(TableReader.positions(all.type(), present))
                 .filter(place -> place >= 0)
@@ -159,7 +168,7 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
             throws Exception {
         Increment<Split> nothing = new Increment<>(List.of(), position.orElse(Watermark.NONE));
         Optional<Watermark> last = watermark(position.filter(text -> !text.equals(Watermark.NONE)));
-        JobSnapshots snapshots = JobSnapshots.of(all.database());
+        JobSnapshots snapshots = all.reading().snapshots(all.database());
         String first = snapshots.forEnds(all.database());
         Optional<End> end = call(session -> settle(session, first, snapshots, last, repeatable));
         if (end.isEmpty() && !repeatable) {
@@ -176,7 +185,8 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
                 if (repeatable && !snapshot.equals(first)) {
                     beyond(key, last, end, splits.size(), snapshot).ifPresent(splits::add);
                 }
-                Rewrites.check(session, !snapshot.isEmpty()); // a function locks its tables only when it runs
+                all.reading()
+                        .checkRewrites(session, !snapshot.isEmpty()); // a function locks its tables only when it runs
                 return new Increment<>(splits, (end.filter(End::settled).isPresent() ? increment : nothing).position());
             });
         };
@@ -196,7 +206,7 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
             return Optional.empty();
         }
         Clause rows = later.and(key.compared("<=", newest.get()));
-        RowRange.Order order = TableSource.order(key, List.of(column), rows);
+        Range.Order order = TableSource.order(key, List.of(column), rows);
         return Optional.of(new RowRange(number, rows, key.relation().count(rows), order, snapshot, Optional.empty()));
     }
 
@@ -252,7 +262,7 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
 
     private Key key(Session session, String snapshot) throws SQLException {
         Relation relation = all.begin(session, snapshot);
-        Rewrites.check(session, !snapshot.isEmpty());
+        all.reading().checkRewrites(session, !snapshot.isEmpty());
         return new Key(relation, relation.columns(List.of(column)));
     }
 
@@ -277,11 +287,12 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         List<String> changing = isId(key, greatest.get())
                 ? List.of()
                 : Ties.ofRecord(relation, all.type()).identity();
-        Optional<String> versions =
-                snapshot.isEmpty() || snapshots.isStale() ? Optional.empty() : OpenWriters.versions(relation, rows);
-        Optional<OpenWriters.Transaction> open =
-                OpenWriters.await(all.database(), key, rows, changing, snapshots.lingering, repeatable);
-        if (versions.isEmpty() || !versions.equals(OpenWriters.versions(all.begin(session, ""), rows))) {
+        Optional<String> versions = snapshot.isEmpty() || snapshots.isStale()
+                ? Optional.empty()
+                : all.reading().versions(relation, rows);
+        Optional<OpenWriters.Transaction> open = all.reading()
+                .await(new OpenWriters(all.database(), key, rows, changing, snapshots.lingering, repeatable));
+        if (versions.isEmpty() || !versions.equals(all.reading().versions(all.begin(session, ""), rows))) {
             snapshots.markStale();
         }
         if (open.isEmpty() || repeatable) {
@@ -298,12 +309,9 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
             throws SQLException {
         Clause older = open.start()
                 .flatMap(clock::before)
-                .orElseThrow(
-                        () -> OpenWriters.refusal(
-                                open.name(),
-                                open.start().isPresent()
-                                        ? ""
-                                        : " With GRANT pg_read_all_stats, the job sees when it began, and reads the older rows."));
+                .orElseThrow(() -> OpenWriters.refusal(
+                        open.name(),
+                        open.start().isPresent() ? "" : all.reading().howToSeeStarts()));
         if (key.relation().has(rows.and(Clause.of("NOT (").plus(older).plus(")")))) {
             warn("a transaction is still open (" + open.name()
                     + "), so the rows that may be from after its start are left for a later run.");
@@ -325,8 +333,8 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         }
         Clause due = clock.reached();
         Optional<List<String>> greatest = key.greatest(due, 0);
-        Rewrites.check(relation.session(), inSnapshot);
-        RowSecurity.of(relation).check(false);
+        all.reading().checkRewrites(relation.session(), inSnapshot);
+        all.reading().checkHiddenRows(relation, false);
         if (greatest.isEmpty() && relation.has(due)) {
             throw new IllegalPlan("The type of " + column + " cannot be a position. Name a number, a date or a text.");
         }
@@ -440,15 +448,15 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
                         .plus(relation.select(Clause.of("COUNT(*)"), atGreatest))
                         .plus(")")
                 : atGreatest;
-        RowRange.Edges edges = new RowRange.Edges(
-                ties.identity(), atLast, seen, unhashed ? NEVER : byHash, unhashed ? List.of() : taken);
-        RowRange.Order order = TableSource.order(key, List.of(column), rows);
+        Range.Edges edges =
+                new Range.Edges(ties.identity(), atLast, seen, unhashed ? NEVER : byHash, unhashed ? List.of() : taken);
+        Range.Order order = TableSource.order(key, List.of(column), rows);
         // The bounds lie strictly between the two values, so only the first and the last range meet them.
         List<Clause> ranges = key.ranges(between, rowsBetween, all.wantedSplits(rowsBetween, length, snapshot));
         long share = Math.max(1, relation.count(rows) / ranges.size());
         List<Split> splits = new ArrayList<>();
         for (int i = 0; i < ranges.size(); i++) {
-            Optional<RowRange.Edges> own = i == 0 || i == ranges.size() - 1 ? Optional.of(edges) : Optional.empty();
+            Optional<Range.Edges> own = i == 0 || i == ranges.size() - 1 ? Optional.of(edges) : Optional.empty();
             splits.add(new RowRange(i, rows.and(ranges.get(i)), share, order, snapshot, own));
         }
         return Optional.of(new Increment<>(splits, next.text()));

@@ -1,44 +1,24 @@
 package io.rondo.jdbc;
 
 import io.rondo.api.io.Split;
-import java.util.List;
+import io.rondo.jdbc.read.Clause;
+import io.rondo.jdbc.read.Range;
 import java.util.Optional;
 
-/**
- * The rows that one task reads.
- *
- * @param number its place among the ranges of its source
- * @param rows about how many there are
- * @param snapshot the id of the snapshot to read, or the empty string
- */
-record RowRange(int number, Clause where, long rows, Order order, String snapshot, Optional<Edges> edges)
+/** A {@link Range} as a split. Stored jobs and earlier workers have this class name and these components. */
+record RowRange(int number, Clause where, long rows, Range.Order order, String snapshot, Optional<Range.Edges> edges)
         implements Split {
-    /** The assumed size of a row. */
-    static final long ROW_BYTES = 100;
-
-    /**
-     * @param key its expressions; none if the rows come in the database's order
-     * @param unique whether the key is known to be
-     * @param whole whether its values are the records' keys
-     */
-    record Order(List<String> key, boolean unique, boolean whole) {}
-
-    /**
-     * Which rows count among those that have the first or the last value of an increment.
-     *
-     * @param identity the columns of which rows have their {@link RowHash}
-     * @param seen the rows with the first value that an earlier run has read
-     * @param taken the rows with the last value that this run reads; later ones are left to the next
-     */
-    record Edges(List<String> identity, Clause first, List<Long> seen, Clause last, List<Long> taken) {}
+    Range range() {
+        return new Range(number, where, rows, order, snapshot, edges);
+    }
 
     @Override
     public long length() {
-        return rows * ROW_BYTES;
+        return rows * Range.ROW_BYTES;
     }
 
     @Override
     public String toString() {
-        return number + (where.equals(Clause.ALWAYS) ? "" : " where " + where);
+        return range().toString();
     }
 }

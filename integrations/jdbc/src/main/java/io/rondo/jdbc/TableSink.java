@@ -16,6 +16,21 @@ import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.ScalarType.Kind;
+import io.rondo.jdbc.connection.Database;
+import io.rondo.jdbc.connection.Session;
+import io.rondo.jdbc.sql.SqlWords;
+import io.rondo.jdbc.write.Change;
+import io.rondo.jdbc.write.DatabaseLedger;
+import io.rondo.jdbc.write.LoadMarks;
+import io.rondo.jdbc.write.LoadRules;
+import io.rondo.jdbc.write.Marker;
+import io.rondo.jdbc.write.Migration;
+import io.rondo.jdbc.write.Server;
+import io.rondo.jdbc.write.StagingTable;
+import io.rondo.jdbc.write.StagingWriter;
+import io.rondo.jdbc.write.TableCommitter;
+import io.rondo.jdbc.write.TableMarker;
+import io.rondo.jdbc.write.Writing;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
@@ -24,8 +39,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-/** A table as a sink. The tables of one URL, however it is spelt, share a committer. */
-record TableSink<R>(Database database, String table, RowType<R> type, WriteMode mode)
+/** A table as a sink. The tables of one URL, however it is spelt, share a committer. Dead runs have a digest of this class name. */
+record TableSink<R>(Database database, String table, RowType<R> type, LoadRules mode)
         implements JointSink<Object, R>, TrackedSink, SinkFinder, RefusingSink {
     private static final String MISSING = "missing";
     private static final String EMPTY = "empty";
@@ -35,7 +50,7 @@ record TableSink<R>(Database database, String table, RowType<R> type, WriteMode 
             Set.of(Kind.BOOLEAN, Kind.FLOAT, Kind.DOUBLE, Kind.BYTES, Kind.FORMATTED);
 
     TableSink {
-        if (database.dialect() == Dialect.OTHER) {
+        if (!(database.dialect() instanceof Writing)) {
             throw new IllegalPlan("Jdbc writes to PostgreSQL, MariaDB, MySQL and SQLite, not to " + database.url()
                     + ". Write files, or a Sink of your own.");
         }
@@ -70,9 +85,7 @@ record TableSink<R>(Database database, String table, RowType<R> type, WriteMode 
 
     @Override
     public Object group() {
-        return database.url().isPostgres()
-                ? database.url().canonical()
-                : database.url().withoutPassword();
+        return database.dialect().identity(database.url());
     }
 
     @Override
@@ -83,13 +96,13 @@ record TableSink<R>(Database database, String table, RowType<R> type, WriteMode 
     /** They need no record and no mode, since the database has the rows and their {@link Change}. */
     static List<Sink<?, ?>> standIns(Database database, String participant) {
         String place = " of " + database.url();
-        if (!participant.endsWith(place) || database.dialect() == Dialect.OTHER) {
+        if (!participant.endsWith(place) || !(database.dialect() instanceof Writing)) {
             return List.of();
         }
         return Pattern.compile(place + Participant.AND, Pattern.LITERAL)
                 .splitAsStream(participant + Participant.AND)
                 .<Sink<?, ?>>map(
-                        table -> new TableSink<>(database, table, RowType.untyped(List.of()), WriteMode.append()))
+                        table -> new TableSink<>(database, table, RowType.untyped(List.of()), LoadRules.APPEND))
                 .toList();
     }
 

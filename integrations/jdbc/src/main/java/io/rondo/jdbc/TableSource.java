@@ -9,10 +9,22 @@ import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.engine.recorded.reject.RejectingSource;
 import io.rondo.formats.row.RowType;
+import io.rondo.jdbc.connection.Database;
+import io.rondo.jdbc.connection.Link;
+import io.rondo.jdbc.connection.Session;
+import io.rondo.jdbc.read.Clause;
+import io.rondo.jdbc.read.Key;
+import io.rondo.jdbc.read.KeyOrigin;
+import io.rondo.jdbc.read.Range;
+import io.rondo.jdbc.read.RangeScan;
+import io.rondo.jdbc.read.Reading;
+import io.rondo.jdbc.read.Relation;
+import io.rondo.jdbc.read.TableReader;
+import io.rondo.jdbc.read.TableSample;
+import io.rondo.jdbc.sql.SqlWords;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,7 +35,6 @@ import java.util.Optional;
 record TableSource<R>(Database database, String table, RowType<R> type, Optional<List<String>> key)
         implements Source<Long, R, Split>, SinkFinder, RejectingSource {
     private static final long MAX_SPLITS = 100_000;
-    private static final Map<String, String> SQLITE_READ_WRITE = Map.of("open_mode", "2");
 
     /** The split of a job that an earlier release has stored: the keys from {@code first} to {@code last}. */
     record Keys(long first, long last, long rows) implements Split {}
@@ -56,47 +67,47 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
     private List<Split> findSplits(long length) throws Exception {
         requireReachable();
         awaitMigration();
-        String snapshot = Snapshot.forJob(database);
+        String snapshot = database.snapshot().isPresent()
+                ? database.snapshot().get()
+                : reading().snapshots(database).forTasks(database);
         try (Link link = new Link(database)) {
             return link.call(session -> {
                 Relation relation = begin(session, snapshot);
                 List<RowRange> ranges = cut(relation, length, snapshot);
                 boolean empty = ranges.stream().allMatch(range -> range.rows() == 0);
-                Rewrites.check(session, !snapshot.isEmpty());
-                RowSecurity.of(relation).check(empty);
+                reading().checkRewrites(session, !snapshot.isEmpty());
+                reading().checkHiddenRows(relation, empty);
                 if (empty) {
-                    OpenWriters.requireNoLoad(relation);
+                    reading().requireNoLoad(relation);
                 }
                 return List.copyOf(ranges);
             });
         }
     }
 
-    /** A snapshot that is taken during a {@linkplain Rewrites rewrite} is of no use afterwards. */
+    Reading reading() {
+        return Reading.of(database.dialect());
+    }
+
     private void awaitMigration() throws Exception {
-        if (database.dialect() == Dialect.POSTGRES) {
+        if (reading().awaitsRewrites()) {
             try (Link link = new Link(database)) {
                 link.call(session -> begin(session, ""));
             }
         }
     }
 
-    /** Refuses a wrong URL at once. A link would wait for it, and SQLite would create the file. */
+    /** Refuses a wrong URL at once. A link would wait for it, or create the database's file. */
     void requireReachable() throws Exception {
-        connectToExisting(database).close();
-    }
-
-    static Session connectToExisting(Database database) throws Exception {
-        Map<String, String> existing = database.dialect() == Dialect.SQLITE ? SQLITE_READ_WRITE : Map.of();
-        return database.retrying(Outage::isBusy, () -> database.connectOnce(existing));
+        database.connectToExisting().close();
     }
 
     /** Begins a transaction, and refuses a record that does not fit before the job exists. */
     Relation begin(Session session, String snapshot) throws SQLException {
-        Snapshot.begin(session, database, snapshot);
+        reading().begin(session, database, snapshot);
         Relation relation = new Relation(session, table);
         TableReader.positions(type, relation.columnsFor(type));
-        relation.lock(Clause.ALWAYS);
+        reading().lock(relation, Clause.ALWAYS);
         return relation;
     }
 
@@ -105,7 +116,7 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
         TableSample sample = TableSample.of(relation);
         long rows = sample.rowsOfTable();
         if (expressions.isEmpty()) {
-            RowRange.Order none = new RowRange.Order(List.of(), false, false);
+            Range.Order none = new Range.Order(List.of(), false, false);
 
             return List.of(new RowRange(0, Clause.ALWAYS, rows, none, snapshot, Optional.empty()));
         }
@@ -115,7 +126,7 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
         if (rows == 0) {
             return List.of();
         }
-        RowRange.Order order = order(columns, expressions, Clause.ALWAYS);
+        Range.Order order = order(columns, expressions, Clause.ALWAYS);
         long wanted = stable ? wantedSplits(rows, length, snapshot) : 1;
         long nulls = wanted > 1 ? relation.count(columns.hasNull()) : 0;
         List<Clause> ranges = new Key(sample.relation(), columns.columns())
@@ -150,10 +161,10 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
         return kind == KeyOrigin.Kind.STABLE;
     }
 
-    static RowRange.Order order(Key key, List<String> expressions, Clause rows) throws SQLException {
+    static Range.Order order(Key key, List<String> expressions, Clause rows) throws SQLException {
         List<String> primary = names(key.relation().primaryKey());
         boolean unique = !primary.isEmpty() && names(expressions).containsAll(primary);
-        return new RowRange.Order(expressions, unique, key.isWhole(rows));
+        return new Range.Order(expressions, unique, key.isWhole(rows));
     }
 
     private static List<String> names(List<String> expressions) {
@@ -163,16 +174,14 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
     /** More tasks than connections would only wait. */
     long wantedSplits(long rows, long length, String snapshot) {
         int held = snapshot.isEmpty() || database.snapshot().isPresent() ? 0 : 1;
-        long bySize = Math.max(0, rows * RowRange.ROW_BYTES - 1) / length + 1;
+        long bySize = Math.max(0, rows * Range.ROW_BYTES - 1) / length + 1;
         return Math.min(bySize, Math.min(MAX_SPLITS, database.limits().connections() - held));
     }
 
     @Override
     public RecordReader<Long, R> open(Split split) throws Exception {
-        var scan = new RangeScan(database, table, split instanceof Keys keys ? range(keys) : (RowRange) split);
-        return PostgresBatches.suits(scan, type)
-                ? new PostgresBatches<>(scan, type)
-                : new TableReader<>(database, table, type, scan.range());
+        RowRange rows = split instanceof Keys keys ? range(keys) : (RowRange) split;
+        return reading().open(new RangeScan(database, table, rows.range()), type);
     }
 
     private RowRange range(Keys keys) {
@@ -181,7 +190,7 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
                 0,
                 Clause.of(column.get(0) + " BETWEEN " + keys.first + " AND " + keys.last),
                 0, // such a range may well be empty
-                new RowRange.Order(column, true, true),
+                new Range.Order(column, true, true),
                 database.snapshot().orElse(""),
                 Optional.empty());
     }

@@ -9,6 +9,17 @@ import io.rondo.formats.table.Row;
 import io.rondo.formats.table.Schema;
 import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Tables.Changes;
+import io.rondo.jdbc.connection.Database;
+import io.rondo.jdbc.connection.Link;
+import io.rondo.jdbc.connection.Session;
+import io.rondo.jdbc.read.Catalog;
+import io.rondo.jdbc.read.Reading;
+import io.rondo.jdbc.read.Relation;
+import io.rondo.jdbc.read.SourceColumn;
+import io.rondo.jdbc.write.ExactTimes;
+import io.rondo.jdbc.write.Server;
+import io.rondo.jdbc.write.ServerTimes;
+import io.rondo.jdbc.write.Writing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;
@@ -23,52 +34,24 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Tells a copy which types the tables of its target ask for, and how its sinks will change them. */
 record TargetColumns(Database database) {
-    private static final String POSTGRES_DENIES = "42501";
-    private static final int MARIADB_DENIES = 1142;
 
     /** A server takes "now" for a time, and MariaDB a clock's 10:11:12 for a date. */
     private static final Pattern MAY_BE_DATE = Pattern.compile("(?![\\d:.\\s]*+$).*\\d.*");
 
-    private static final String RULES_OF_POSTGRES = """
-            SELECT 1 FROM to_regclass(?) t WHERE EXISTS (SELECT FROM pg_constraint WHERE conrelid = t)
-              OR EXISTS (SELECT FROM pg_index WHERE indrelid = t AND indisunique)
-              OR EXISTS (SELECT FROM pg_attribute WHERE attrelid = t AND attnum > 0 AND NOT attisdropped AND (attnotnull OR atthasdef))""";
-
-    /** MariaDB spells a missing default as NULL. */
-    private static final String RULES_OF_MARIADB = """
-            SELECT 1 FROM (SELECT table_schema, table_name FROM information_schema.table_constraints UNION ALL
-              SELECT table_schema, table_name FROM information_schema.columns WHERE is_nullable = 'NO' OR column_default <> 'NULL') rules
-            WHERE table_schema = coalesce(?, database()) AND table_name = ?""";
-
-    private static final String RULES_OF_SQLITE = """
-            SELECT 1 FROM pragma_table_info(?1) WHERE [notnull] OR pk OR dflt_value IS NOT NULL
-            UNION SELECT 1 FROM pragma_index_list(?1) WHERE [unique] UNION SELECT 1 FROM pragma_foreign_key_list(?1)""";
-
-    /** Only the server knows how its locale writes money, so such a column gives no type. */
     Schema typesOf(String sql) throws Exception {
-        try (Session session = TableSource.connectToExisting(database)) {
+        Catalog catalog = Reading.of(database.dialect()).catalog();
+        try (Session session = database.connectToExisting()) {
             Relation table = new Relation(session, sql);
-            if (session.dialect() == Dialect.SQLITE) {
-                return withDocuments(SqliteShapes.observed(table), table);
-            }
-            Schema all = ColumnShapes.of(table);
-            List<String> typed = new ArrayList<>(all.names());
-            if (session.dialect() == Dialect.POSTGRES) {
-                typed.removeAll(session.texts(
-                        "SELECT attname FROM pg_attribute WHERE attrelid = to_regclass(?) AND atttypid = 'money'::regtype",
-                        sql));
-            }
-            return withDocuments(all.select(typed), table);
+            return withDocuments(catalog.demandedTypes(table), table);
         } catch (SQLException e) {
-            if (POSTGRES_DENIES.equals(e.getSQLState()) || e.getErrorCode() == MARIADB_DENIES) {
-                return Schema
-                        .EMPTY; // a user may add rows without the right to read any, and the sink checks each value
+            if (catalog.isDenied(
+                    e)) { // a user may add rows without the right to read any, and the sink checks each value
+                return Schema.EMPTY;
             }
             throw e;
         }
@@ -90,7 +73,7 @@ record TargetColumns(Database database) {
     boolean readsOtherTime(List<String> texts) throws IOException {
         var times = new ServerTimes();
         try (Link link = new Link(database)) {
-            return hasServer()
+            return readsTimes()
                     && texts.stream()
                             .anyMatch(text -> MAY_BE_DATE.matcher(text).matches()
                                     && ExactTimes.isUnknownForm(text)
@@ -98,14 +81,15 @@ record TargetColumns(Database database) {
         }
     }
 
-    private boolean hasServer() {
-        return database.dialect() == Dialect.POSTGRES || database.dialect() == Dialect.MARIADB;
+    private boolean readsTimes() {
+        return database.dialect() instanceof Writing writing
+                && writing.timeQuery().isPresent();
     }
 
     /** It holds no connection between two values, since its task may have more threads than the job has connections. */
     UnaryOperator<Object> timesAsStored(ZoneId zone) {
         var times = new ServerTimes();
-        return !hasServer()
+        return !readsTimes()
                 ? UnaryOperator.identity()
                 : value -> {
                     try (Link link = new Link(database)) {
@@ -126,28 +110,9 @@ record TargetColumns(Database database) {
                 };
     }
 
-    boolean hasRules(Optional<String> schema, String name, String sql) throws Exception {
-        try (Session session = TableSource.connectToExisting(database)) {
-            return switch (session.dialect()) {
-                case POSTGRES -> !session.texts(RULES_OF_POSTGRES, sql).isEmpty();
-                case MARIADB ->
-                    !session.texts(RULES_OF_MARIADB, schema.orElse(null), name).isEmpty();
-                case SQLITE ->
-                    !session.texts(RULES_OF_SQLITE, name).isEmpty()
-                            || !SqlWords.checks(String.join(
-                                            " ",
-                                            session.texts(
-                                                    "SELECT sql FROM sqlite_master WHERE type = 'table' AND name = ?",
-                                                    name)))
-                                    .isEmpty();
-                case OTHER -> false;
-            };
-        }
-    }
-
     List<Changes> changesBy(List<Sink<Object, Row>> sinks) throws Exception {
         List<Changes> all = new ArrayList<>();
-        try (Session session = TableSource.connectToExisting(database);
+        try (Session session = database.connectToExisting();
                 Server server = Server.on(session, database.url(), "", "")) {
             for (Sink<Object, Row> sink : sinks) {
                 try {

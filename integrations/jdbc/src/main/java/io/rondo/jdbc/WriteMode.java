@@ -1,9 +1,11 @@
 package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
-import java.util.EnumSet;
+import io.rondo.jdbc.read.KeyOrigin;
+import io.rondo.jdbc.write.LoadRules;
+import io.rondo.jdbc.write.LoadRules.Option;
+import io.rondo.jdbc.write.LoadRules.Upsert;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -14,66 +16,17 @@ import java.util.stream.Stream;
  * }</pre>
  */
 public final class WriteMode {
-    /** The condition of {@link #replaceAll}. */
-    static final String ALL_ROWS = "1 = 1";
 
-    private static final WriteMode APPEND = new WriteMode("", Upsert.NONE, Set.of(), List.of());
+    private static final WriteMode APPEND = new WriteMode(LoadRules.APPEND);
 
-    private enum Option {
-        CREATES_TABLE,
-        ADDS_COLUMNS,
-        MIRRORS,
-        COPIES,
-        KEEPS_TYPES,
-        ALLOWS_SKIPPED_ROWS
+    private final LoadRules rules;
+
+    private WriteMode(LoadRules rules) {
+        this.rules = rules;
     }
 
-    /** Names of components. Version and mark have at most one. */
-    private record Upsert(List<String> key, List<String> added, List<String> version, List<String> mark) {
-        static final Upsert NONE = new Upsert(List.of(), List.of(), List.of(), List.of());
-
-        Upsert {
-            if (!added.isEmpty() && !version.isEmpty()) {
-                throw new IllegalPlan("An upsert cannot both add and keep the newer version, since the numbers of older"
-                        + " rows would be lost. Leave out one.");
-            }
-        }
-    }
-
-    /** The SQL of the condition under which old rows go, or empty if all stay. */
-    private final String replaced;
-
-    private final Upsert upsert;
-    private final Set<Option> options;
-
-    /** That of a table that is created; empty for an upsert's key, or for none. */
-    private final List<String> primaryKey;
-
-    private final DeclaredTypes declared;
-    private final Loading loading;
-
-    /** The components whose columns a mirror widens although it {@link #keepsTypes}. */
-    private final Set<String> retyped;
-
-    private WriteMode(String replaced, Upsert upsert, Set<Option> options, List<String> primaryKey) {
-        this(replaced, upsert, options, primaryKey, Set.of(), DeclaredTypes.NONE, Loading.USUAL);
-    }
-
-    private WriteMode(
-            String replaced,
-            Upsert upsert,
-            Set<Option> options,
-            List<String> primaryKey,
-            Set<String> retyped,
-            DeclaredTypes declared,
-            Loading loading) {
-        this.loading = loading;
-        this.declared = declared;
-        this.retyped = retyped;
-        this.replaced = replaced;
-        this.upsert = upsert;
-        this.options = options;
-        this.primaryKey = primaryKey;
+    LoadRules rules() {
+        return rules;
     }
 
     /** Adds the rows. */
@@ -83,7 +36,7 @@ public final class WriteMode {
 
     /** Deletes all rows and adds the job's. The table keeps its indexes, triggers and grants. */
     public static WriteMode replaceAll() {
-        return replaceWhere(ALL_ROWS);
+        return replaceWhere(LoadRules.ALL_ROWS);
     }
 
     /**
@@ -99,14 +52,9 @@ public final class WriteMode {
             throw new IllegalPlan("The condition of replaceWhere is empty. To replace all rows, use replaceAll().");
         }
         if (KeyOrigin.readsClock(condition)) {
-            throw readsClock(condition);
+            throw LoadRules.readsClock(condition);
         }
-        return new WriteMode(condition, Upsert.NONE, Set.of(), List.of());
-    }
-
-    static IllegalPlan readsClock(String condition) {
-        return new IllegalPlan("The condition " + condition + " reads the clock, so a commit that is finished"
-                + " later would delete the rows of another day. Put the date itself into the condition.");
+        return new WriteMode(LoadRules.replacing(condition));
     }
 
     /**
@@ -117,7 +65,7 @@ public final class WriteMode {
      *     or have a unique index
      */
     public static WriteMode upsert(String key, String... more) {
-        return new WriteMode("", new Upsert(names(key, more), List.of(), List.of(), List.of()), Set.of(), List.of());
+        return APPEND.with(new Upsert(names(key, more), List.of(), List.of(), List.of()));
     }
 
     /**
@@ -129,10 +77,10 @@ public final class WriteMode {
      */
     public WriteMode adding(String component, String... more) {
         requireUpsert("add to columns");
-        List<String> all = Stream.concat(added().stream(), names(component, more).stream())
+        List<String> all = Stream.concat(rules.added().stream(), names(component, more).stream())
                 .distinct()
                 .toList();
-        return new WriteMode(replaced, new Upsert(key(), all, version(), mark()), options, primaryKey);
+        return with(new Upsert(rules.key(), all, rules.version(), rules.mark()));
     }
 
     /**
@@ -144,7 +92,7 @@ public final class WriteMode {
      */
     public WriteMode keepingNewer(String component) {
         requireUpsert("keep the newer version");
-        return new WriteMode(replaced, new Upsert(key(), added(), List.of(component), mark()), options, primaryKey);
+        return with(new Upsert(rules.key(), rules.added(), List.of(component), rules.mark()));
     }
 
     /**
@@ -155,11 +103,11 @@ public final class WriteMode {
      */
     public WriteMode deletingMarked(String component) {
         requireUpsert("delete marked rows");
-        return new WriteMode(replaced, new Upsert(key(), added(), version(), List.of(component)), options, primaryKey);
+        return with(new Upsert(rules.key(), rules.added(), rules.version(), List.of(component)));
     }
 
     private void requireUpsert(String ability) {
-        if (key().isEmpty()) {
+        if (rules.key().isEmpty()) {
             throw new IllegalPlan("Only an upsert can " + ability + ". Begin with WriteMode.upsert(KEY).");
         }
     }
@@ -175,7 +123,7 @@ public final class WriteMode {
      * @param key names a component of the record, as {@code more} do
      */
     public WriteMode creatingTable(String key, String... more) {
-        return new WriteMode(replaced, upsert, options, names(key, more)).creatingTable();
+        return new WriteMode(rules.withPrimaryKey(names(key, more))).creatingTable();
     }
 
     /**
@@ -205,83 +153,11 @@ public final class WriteMode {
     }
 
     private WriteMode with(Option option) {
-        Set<Option> all = EnumSet.of(option);
-        all.addAll(options);
-        return new WriteMode(replaced, upsert, all, primaryKey, retyped, declared, loading);
+        return new WriteMode(rules.with(option));
     }
 
-    /**
-     * The same mode for rows that have all columns of another table, whether or not the target computes or numbers them.
-     * This must be the last call, since no other one keeps the types.
-     */
-    WriteMode copying(DeclaredTypes types, Loading values) {
-        return new WriteMode(replaced, upsert, with(Option.COPIES).options, primaryKey, retyped, types, values);
-    }
-
-    boolean copies() {
-        return options.contains(Option.COPIES);
-    }
-
-    DeclaredTypes declared() {
-        return declared;
-    }
-
-    Loading loading() {
-        return loading;
-    }
-
-    boolean allowsSkippedRows() {
-        return options.contains(Option.ALLOWS_SKIPPED_ROWS);
-    }
-
-    String replaced() {
-        return replaced;
-    }
-
-    List<String> key() {
-        return upsert.key;
-    }
-
-    List<String> added() {
-        return upsert.added;
-    }
-
-    List<String> version() {
-        return upsert.version;
-    }
-
-    List<String> mark() {
-        return upsert.mark;
-    }
-
-    List<String> primaryKey() {
-        return primaryKey.isEmpty() ? key() : primaryKey;
-    }
-
-    boolean mirrors() {
-        return options.contains(Option.MIRRORS);
-    }
-
-    /** The same mirror, which allows no further nulls, and widens only these columns. */
-    WriteMode keepingTypesBut(Set<String> columns) {
-        return new WriteMode(replaced, upsert, options, primaryKey, Set.copyOf(columns), declared, loading)
-                .with(Option.KEEPS_TYPES);
-    }
-
-    boolean keepsTypes() {
-        return options.contains(Option.KEEPS_TYPES);
-    }
-
-    boolean widens(String column) {
-        return !keepsTypes() || retyped.contains(column);
-    }
-
-    boolean addsColumns() {
-        return options.contains(Option.ADDS_COLUMNS);
-    }
-
-    boolean createsTable() {
-        return options.contains(Option.CREATES_TABLE);
+    private WriteMode with(Upsert upsert) {
+        return new WriteMode(rules.with(upsert));
     }
 
     private static List<String> names(String first, String[] more) {

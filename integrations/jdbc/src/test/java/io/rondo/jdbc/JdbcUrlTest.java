@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.JointSink;
+import io.rondo.jdbc.connection.JdbcUrl;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -27,21 +29,28 @@ class JdbcUrlTest {
                 "jdbc:teradata://db/PASSWORD=secret,USER=ann"
             })
     void namesAndMessagesHaveTheHostAndNoPassword(String text) {
-        JdbcUrl url = new JdbcUrl(text);
+        JdbcUrl url = Dialects.url(text);
         assertTrue(url.toString().matches("jdbc:.*[/:]db\\b.*"), url::toString);
         assertFalse((url + url.hiddenIn("Cannot reach " + url.forDriver())).contains("cret"));
     }
 
+    private static Map<String, String> passwords(JdbcUrl url) {
+        Map<String, String> properties = new HashMap<>(url.dialect().properties(url.text()));
+        properties.remove("prepareThreshold");
+        return properties;
+    }
+
     @Test
     void theDriverOfPostgresGetsThePasswordBesideTheUrl() {
-        JdbcUrl url = new JdbcUrl("jdbc:postgresql://db/shop?password=a%26b&user=ann");
+        JdbcUrl url = Dialects.url("jdbc:postgresql://db/shop?password=a%26b&user=ann");
         assertEquals("jdbc:postgresql://db/shop?user=ann", url.forDriver());
-        assertEquals(Map.of("password", "a&b"), url.passwords());
+        assertEquals(Map.of("password", "a&b"), passwords(url));
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "secret",
                 "postgres://ann:secret@db",
                 "jdbc:postgresql://ann:secret@db/shop",
                 "jdbc:mariadb://ann:secret@db/shop",
@@ -49,7 +58,7 @@ class JdbcUrlTest {
                 "jdbc:postgresql://db/shop?password=%secret"
             })
     void aMalformedUrlIsRefusedWithoutBeingQuoted(String text) {
-        assertFalse(assertThrows(IllegalPlan.class, () -> new JdbcUrl(text).passwords())
+        assertFalse(assertThrows(IllegalPlan.class, () -> passwords(Dialects.url(text)))
                 .getMessage()
                 .contains("secret"));
     }
@@ -58,7 +67,8 @@ class JdbcUrlTest {
     void thePasswordOfAClientsKeyIsInNoUrlThatTheDriverLogs() {
         assertEquals(
                 "jdbc:postgresql://db/shop?user=ann",
-                new JdbcUrl("jdbc:postgresql://db/shop?sslpassword=secret&user=ann").forDriver());
+                Dialects.url("jdbc:postgresql://db/shop?sslpassword=secret&user=ann")
+                        .forDriver());
     }
 
     @ParameterizedTest
@@ -69,7 +79,7 @@ class JdbcUrlTest {
                 "jdbc:sqlserver://db;clientKeyPassword={a;hunter2}"
             })
     void aMessageThatQuotesOneParameterShowsNoSecret(String text) {
-        assertFalse(new JdbcUrl(text)
+        assertFalse(Dialects.url(text)
                 .hiddenIn("Bad parameters: " + text.split("[?;]", 2)[1])
                 .contains("hunter2"));
     }

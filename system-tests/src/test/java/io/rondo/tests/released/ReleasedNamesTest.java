@@ -50,7 +50,7 @@ class ReleasedNamesTest {
             if (text.contains("JsonObject")) {
                 found("\\.with\\(\\s*\"(\\w+)\"", text).forEach(name -> present.add("JSON fields", name));
             }
-            if (!text.startsWith("package io.rondo.jdbc;")) { // there such names are tables and columns
+            if (!text.startsWith("package io.rondo.jdbc")) { // there such names are tables and columns
                 found("\"(rondo_[a-z_]+)\",", text).forEach(name -> present.add("metrics", name));
             }
         }

@@ -1,0 +1,160 @@
+package io.rondo.jdbc.read;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.io.RecordReader;
+import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.formats.row.RowType;
+import io.rondo.jdbc.connection.Database;
+import io.rondo.jdbc.connection.Dialect;
+import io.rondo.jdbc.connection.Link;
+import io.rondo.jdbc.connection.Session;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/** How one kind of database is queried. This class itself keeps to standard SQL, which any driver may read. Immutable. */
+public class Reading {
+    private static final Reading STANDARD = new Reading(new Catalog(), new RawValues());
+
+    /** A {@link Dialect} that has its own. */
+    public interface Provider {
+        Reading reading();
+    }
+
+    private final Catalog catalog;
+    private final RawValues values;
+
+    protected Reading(Catalog catalog, RawValues values) {
+        this.catalog = catalog;
+        this.values = values;
+    }
+
+    public static Reading of(Dialect dialect) {
+        return dialect instanceof Provider known ? known.reading() : STANDARD;
+    }
+
+    public final Catalog catalog() {
+        return catalog;
+    }
+
+    public final RawValues values() {
+        return values;
+    }
+
+    // Queries
+
+    /** Whether queries may use LIMIT and window functions. */
+    public final boolean isKnown() {
+        return this != STANDARD;
+    }
+
+    /** Whether a comparison of two rows of values uses an index. */
+    public boolean comparesRows() {
+        return false;
+    }
+
+    /** Whether some type is compared otherwise than it is sorted. */
+    public boolean maySortOtherwise() {
+        return false;
+    }
+
+    public String remainder(String dividend, long divisor) {
+        return "MOD(" + dividend + ", " + divisor + ")";
+    }
+
+    /** Whether each index ends with the primary key, so that this order needs no sort. */
+    public boolean indexesHavePrimaryKey() {
+        return false;
+    }
+
+    /** The term of ORDER BY that tells all values of a column apart, if there is one. */
+    public Optional<String> exactOrder(SourceColumn column) {
+        return Optional.empty();
+    }
+
+    public boolean fetchesSeveralRows() {
+        return true;
+    }
+
+    /** Whether the statement after an unfinished query would first fetch all its other rows. */
+    public boolean drainsQueries() {
+        return false;
+    }
+
+    public <R> RecordReader<Long, R> open(RangeScan scan, RowType<R> type) throws Exception {
+        return new TableReader<>(scan, type);
+    }
+
+    // Transactions
+
+    public boolean isSnapshotId(String id) {
+        return false;
+    }
+
+    /** Those of the job that this thread plans. */
+    public JobSnapshots snapshots(Database database) throws Exception {
+        return new JobSnapshots();
+    }
+
+    /**
+     * Begins a transaction for reading. Its settings end with it, so none stays on a pooled connection. Returns whether
+     * it sees the snapshot; one that the program has named must still be there.
+     *
+     * @param snapshot its id, or the empty string
+     */
+    public boolean begin(Session session, Database database, String snapshot) throws SQLException {
+        session.rollBack();
+        session.connection().setAutoCommit(false);
+        return false;
+    }
+
+    /** Whether a snapshot that is taken while a table is rewritten is of no use afterwards. */
+    public boolean awaitsRewrites() {
+        return false;
+    }
+
+    /** Waits for the transactions that hold a table of these rows, and keeps its definition as it is. */
+    public void lock(Relation relation, Clause rows) throws SQLException {}
+
+    /**
+     * Checks that the tables which the session's transaction has queried so far were not rewritten since it began.
+     *
+     * @param shared whether it reads the job's snapshot; otherwise it fails so that its {@link Link} begins anew
+     * @throws ConnectorRefusal if the job's snapshot has lost rows
+     */
+    public void checkRewrites(Session session, boolean shared) throws SQLException {}
+
+    /**
+     * Warns of rows that a queried relation may hide from the user.
+     *
+     * @param empty whether it has shown none, which is refused if the reason may be another than that it has none
+     */
+    public void checkHiddenRows(Relation relation, boolean empty) throws SQLException {}
+
+    /** The same in a task, which says nothing new unless the rules have changed since the submission. */
+    public void checkHiddenRowsAgain(Relation relation, boolean emptied) throws SQLException {}
+
+    /** Fails so that a {@link Link} tries again if an empty relation is being reloaded. May end the session's transaction. */
+    public void requireNoLoad(Relation empty) throws SQLException {}
+
+    // Increments
+
+    /**
+     * Waits for the {@link OpenWriters}, and throws an {@link IllegalPlan} if a writer of the table stays open. May end the
+     * session's transaction, in which the greatest value was found.
+     *
+     * @return the oldest of the other transactions that stay open
+     */
+    public Optional<OpenWriters.Transaction> await(OpenWriters writers) throws Exception {
+        return Optional.empty();
+    }
+
+    /** A sentence of advice for a user who does not see when a transaction began, with a space before it; or nothing. */
+    public String howToSeeStarts() {
+        return "";
+    }
+
+    /** A digest that changes when another version of one of these rows becomes visible, if the database has one. */
+    public Optional<String> versions(Relation relation, Clause rows) throws SQLException {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,141 @@
+package io.rondo.jdbc.sqlite;
+
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.ScalarType;
+import io.rondo.jdbc.sql.SqlType;
+import io.rondo.jdbc.write.ExactTimes;
+import io.rondo.jdbc.write.ExactValues;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.util.function.UnaryOperator;
+
+/**
+ * Makes the parameters that SQLite stores as the same values. A column has only an affinity: {@code int}, {@code real},
+ * {@code text}, {@code num} or none. SQLite itself would keep any value in any column, after turning what looks like a
+ * number into a long or a double.
+ */
+final class SqliteValues {
+    /** A double keeps this many digits of a decimal, and SQLite prints as many. */
+    private static final int DOUBLE_DIGITS = 15;
+
+    private SqliteValues() {}
+
+    static String declare(ColumnType type) {
+        if (!(type instanceof ScalarType scalar)) {
+            return "TEXT";
+        }
+        return switch (scalar.kind()) {
+            case BOOLEAN -> "BOOLEAN";
+            case BYTE, SHORT, INT, LONG -> "INTEGER";
+            case FLOAT, DOUBLE -> "REAL";
+            case DECIMAL ->
+                scalar.precision() <= DOUBLE_DIGITS
+                        ? "DECIMAL(" + scalar.precision() + ", " + scalar.scale() + ")"
+                        : "TEXT";
+            case STRING, FORMATTED -> "TEXT";
+            case BYTES -> "BLOB";
+            case DATE -> "DATE";
+            case TIME -> "TIME";
+            case INSTANT -> "TIMESTAMP";
+            case LOCAL_DATE_TIME -> "DATETIME";
+        };
+    }
+
+    static UnaryOperator<Object> encoder(SqlType column, ColumnType component) {
+        UnaryOperator<Object> scalar = scalar(column);
+        return component instanceof ScalarType ? scalar : value -> scalar.apply(ExactValues.JSON.of(component, value));
+    }
+
+    private static UnaryOperator<Object> scalar(SqlType column) {
+        return switch (column.name()) {
+            case "int" -> value -> whole(value, column);
+            case "real" -> value -> real(value, column);
+            case "text" -> ExactValues::text;
+            case "num" -> value -> numeric(value, column);
+            default ->
+                value -> value instanceof BigDecimal || value instanceof BigInteger || value instanceof String
+                        ? ExactValues.text(value)
+                        : numeric(value, column);
+        };
+    }
+
+    private static Number whole(Object value, SqlType column) {
+        Number whole = ExactValues.whole(value, column);
+        if (whole instanceof BigInteger) {
+            throw ExactValues.unfit(value, column, "SQLite's whole numbers have 64 bits; use a column of TEXT");
+        }
+        return whole;
+    }
+
+    private static double real(Object value, SqlType column) {
+        double number = ExactValues.wide(value, column);
+        if (Double.isNaN(number)) {
+            throw ExactValues.unfit(value, column, "SQLite has no NaN; write null instead");
+        }
+        return number;
+    }
+
+    private static Object numeric(Object value, SqlType column) {
+        if (value instanceof Double || value instanceof Float) {
+            return real(value, column);
+        } else if (value instanceof Number || value instanceof Boolean) {
+            return longOrDouble(ExactValues.number(value), column);
+        } else if (value instanceof Instant || value instanceof LocalDateTime) {
+            return ScalarType.format(ExactTimes.utc(value, column)).replace('T', ' '); // as CURRENT_TIMESTAMP
+        } else if (value instanceof OffsetDateTime || value instanceof ZonedDateTime) {
+            return ScalarType.format(value instanceof ZonedDateTime time ? time.toOffsetDateTime() : value)
+                    .replace('T', ' ');
+        } else if (value instanceof byte[]) {
+            return value;
+        }
+        String text = ExactValues.text(value);
+        BigDecimal number = ExactValues.number(text);
+        if (number == null) {
+            return text;
+        }
+        Number stored = longOrDouble(number, column);
+        if (!stored.toString().equals(text)) {
+            throw new BadValue("SQLite would turn " + ExactValues.shown(text) + " into the number " + stored
+                    + ". Use a column of TEXT");
+        }
+        return stored;
+    }
+
+    private static Number longOrDouble(BigDecimal number, SqlType column) {
+        try {
+            return number.longValueExact();
+        } catch (ArithmeticException noLong) {
+            if (number.stripTrailingZeros().precision() > DOUBLE_DIGITS) {
+                throw new BadValue("SQLite would keep only " + DOUBLE_DIGITS + " digits of " + ExactValues.shown(number)
+                        + ". Round it, or use a column of TEXT");
+            }
+            return ExactValues.wide(number, column);
+        }
+    }
+
+    /** Adds two stored values, either of which may be null. Doubles are added as doubles only in a column of REAL. */
+    static Object sum(Object old, Object added, SqlType column) {
+        if (old == null || added == null) {
+            return old == null ? added : old;
+        } else if (column.name().equals("real")) {
+            return real(ExactValues.wide(old, column) + ExactValues.wide(added, column), column);
+        }
+        BigDecimal sum = ExactValues.decimal(old, SqlType.ANY_SCALE, column)
+                .add(ExactValues.decimal(added, SqlType.ANY_SCALE, column));
+        if (column.name().equals("int") || column.name().equals("text") || added instanceof String) {
+            return scalar(column).apply(sum);
+        }
+        return hasAllDigits(old) || hasAllDigits(added) ? (Object) sum.doubleValue() : longOrDouble(sum, column);
+    }
+
+    /** Whether it is a double that stands for no short decimal, so that rounding is in its nature. */
+    private static boolean hasAllDigits(Object stored) {
+        return stored instanceof Double number
+                && BigDecimal.valueOf(number).stripTrailingZeros().precision() > DOUBLE_DIGITS;
+    }
+}

@@ -1,0 +1,186 @@
+package io.rondo.jdbc.write;
+
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.Losses;
+import io.rondo.formats.row.RowType;
+import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.table.Schema;
+import io.rondo.jdbc.sql.SqlType;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoField;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Fits times to a column. They are converted to UTC and cut to microseconds, as in files. Any other change is a
+ * {@link BadValue}.
+ */
+public final class ExactTimes {
+    public static final int MICRO_DIGITS = 6;
+
+    private static final Pattern ISO_TIMESTAMP =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?(Z|[+-]\\d\\d(:\\d\\d)?)?");
+    private static final Pattern FRACTION = Pattern.compile(":\\d\\d\\.(\\d*[1-9])");
+
+    private static final Set<String> WITH_DATE = Set.of("date", "timestamp", "datetime");
+
+    /** The start of a date whose order a server takes from its settings. */
+    private static final Pattern OPEN_ORDER = Pattern.compile("\\s*\\d\\d?[-/. ]+\\d\\d?[-/. ]+\\d");
+
+    private static final ScalarType PARSER = RowType.of(
+                    Schema.EMPTY.with("time", LocalDateTime.class).rowClass())
+            .scalars("a date")
+            .get(0);
+
+    private ExactTimes() {}
+
+    static boolean hasDate(SqlType column) {
+        return WITH_DATE.contains(column.kind());
+    }
+
+    /** Whether an encoder has passed a text on that Rondo cannot read. */
+    static boolean isLeftToServer(String text, Object encoded, SqlType column) {
+        return hasDate(column) && !column.array() && text.equals(encoded) && isUnknownForm(text);
+    }
+
+    public static boolean isUnknownForm(String text) {
+        return !OPEN_ORDER.matcher(text).lookingAt() && parseAnyForm(text) instanceof String;
+    }
+
+    /** PostgreSQL's other timestamp is called "without time zone". */
+    static boolean isZoned(SqlType column) {
+        return column.name().equals("timestamp") || column.name().equals("timestamp with time zone");
+    }
+
+    /**
+     * Parses a text, and puts a time without a zone into this one. A text that only a server may read stays as it is, unless
+     * the server would guess the order of day and month.
+     */
+    public static Object meant(Object value, ZoneId zone) {
+        Object time = value instanceof String text ? parseAnyForm(text) : value;
+        if (zone.equals(ZoneOffset.UTC)) {
+            return time;
+        } else if (time instanceof LocalDate date && !date.equals(LocalDate.MIN) && !date.equals(LocalDate.MAX)) {
+            return date.atStartOfDay(zone);
+        } else if (time instanceof LocalDateTime local
+                && !local.equals(LocalDateTime.MIN)
+                && !local.equals(LocalDateTime.MAX)) {
+            return local.atZone(zone).withLaterOffsetAtOverlap(); // as PostgreSQL does
+        } else if (time instanceof String text && text.chars().anyMatch(Character::isDigit) && !Losses.hasZone(text)) {
+            throw new BadValue(ExactValues.shown(text) + " cannot be read as a time in " + zone + " without a pattern");
+        }
+        return time;
+    }
+
+    private static Object parseAnyForm(String text) {
+        Object iso = parse(text);
+        try {
+            Object time = iso != null ? iso : PARSER.parse(text);
+            return iso == null && time instanceof LocalDateTime utc && Losses.hasZone(text)
+                    ? utc.toInstant(ZoneOffset.UTC)
+                    : Objects.requireNonNullElse(time, text);
+        } catch (BadValue e) {
+            if (OPEN_ORDER.matcher(text).lookingAt()) {
+                throw e;
+            }
+            return text;
+        }
+    }
+
+    /** The time in UTC of a date, a timestamp, or the ISO text of a timestamp; null for any other value. */
+    public static LocalDateTime utc(Object value, SqlType column) {
+        try {
+            if (value instanceof LocalDateTime time) {
+                return time;
+            } else if (value instanceof Instant time) {
+                return LocalDateTime.ofInstant(time, ZoneOffset.UTC);
+            } else if (value instanceof OffsetDateTime time) {
+                return LocalDateTime.ofInstant(time.toInstant(), ZoneOffset.UTC);
+            } else if (value instanceof ZonedDateTime time) {
+                return LocalDateTime.ofInstant(time.toInstant(), ZoneOffset.UTC);
+            } else if (value instanceof LocalDate date) {
+                return date.atStartOfDay();
+            }
+        } catch (DateTimeException beyondAllYears) {
+            throw ExactValues.wrongKind(value, column);
+        }
+        return value instanceof String text ? utc(parse(text), column) : null;
+    }
+
+    /** A LocalDateTime, an OffsetDateTime or null. */
+    private static Object parse(String text) {
+        Matcher parts = ISO_TIMESTAMP.matcher(text);
+        try {
+            String iso = text.replace(' ', 'T');
+            return !parts.matches()
+                    ? null
+                    : parts.group(3) == null ? LocalDateTime.parse(iso) : OffsetDateTime.parse(iso);
+        } catch (DateTimeException leftToTheDatabase) {
+            return null;
+        }
+    }
+
+    public static LocalDate date(LocalDateTime time, Object value, SqlType column) {
+        if (!time.toLocalTime().equals(LocalTime.MIDNIGHT)) {
+            throw ExactValues.unfit(value, column, "Take its date, or change the column's type");
+        }
+        return time.toLocalDate();
+    }
+
+    /** @param digits those of a second's fraction that the column keeps */
+    public static LocalDateTime cut(LocalDateTime time, int digits, Object value, SqlType column) {
+        return time.withNano(cut(time.get(ChronoField.NANO_OF_SECOND), digits, value, column));
+    }
+
+    public static LocalTime cut(LocalTime time, int digits, SqlType column) {
+        return time.withNano(cut(time.get(ChronoField.NANO_OF_SECOND), digits, time, column));
+    }
+
+    public static LocalTime utc(OffsetTime time) {
+        return time.withOffsetSameInstant(ZoneOffset.UTC).toLocalTime();
+    }
+
+    public static Duration cut(Duration duration, int digits, SqlType column) {
+        Duration micros = duration.truncatedTo(ChronoUnit.MICROS);
+        return Duration.ofSeconds(micros.getSeconds(), cut(micros.getNano(), digits, duration, column));
+    }
+
+    private static int cut(int nanos, int digits, Object value, SqlType column) {
+        int micros = nanos / 1000;
+        int unit = 1;
+        for (int digit = digits; digit < MICRO_DIGITS; digit++) {
+            unit *= 10;
+        }
+        if (micros % unit != 0) {
+            throw ExactValues.rounded(value, column);
+        }
+        return micros * 1000;
+    }
+
+    /** Text in a form that is left to the database, which would drop a zone or digits that the column cannot keep. */
+    public static String text(Object value, int digits, boolean keepsZone, SqlType column) {
+        if (!(value instanceof String text)) {
+            throw ExactValues.wrongKind(value, column);
+        }
+        Matcher fraction = FRACTION.matcher(text);
+        if (fraction.find() && fraction.group(1).length() > digits) {
+            throw ExactValues.rounded(value, column);
+        } else if (column.kind().equals("date") ? text.contains(":") : !keepsZone && Losses.hasZone(text)) {
+            throw ExactValues.unfit(value, column, "Parse it into a class of java.time");
+        }
+        return ExactValues.text(text);
+    }
+}
