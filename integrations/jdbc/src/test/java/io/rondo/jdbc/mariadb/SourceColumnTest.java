@@ -12,6 +12,6 @@ class SourceColumnTest {
     @Test
     void theJsonOfMySqlBoundsNoRange() {
         SourceColumn json = new SourceColumn(new MariaDbRawValues(), "j", "j", "JSON", Types.LONGVARCHAR, 0);
-        assertEquals(Optional.empty(), json.bound("75"));
+        assertEquals(Optional.empty(), new MariaDbRawValues().bound(json, "75"));
     }
 }

@@ -2,6 +2,7 @@ package io.rondo.jdbc.read;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rondo.jdbc.sql.SqlWords;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
