@@ -49,8 +49,11 @@ public interface Tables {
         return replace(table);
     }
 
-    /** Replaces the table's rows, and changes none of its columns. */
-    @Internal
+    /**
+     * Replaces the table's rows, and changes none of its columns.
+     *
+     * @since 0.7.0
+     */
     default Sink<Object, Row> replaceRows(Table table) {
         throw new UnsupportedOperationException(this + " cannot replace only the rows of a table.");
     }
@@ -60,8 +63,8 @@ public interface Tables {
      *
      * @param zone that of the times without one, in columns that have zones
      * @param ofFiles whether a text such as {@code \x01ff} stands for bytes in a binary column
+     * @since 0.7.0
      */
-    @Internal
     default Tables loading(ZoneId zone, boolean ofFiles) {
         return this;
     }
