@@ -50,7 +50,7 @@ final class Dialects {
             return KNOWN.stream().anyMatch(dialect -> dialect.isAborted(e));
         }
 
-        /** The statement ends with its connection. */
+        /** Not each driver can close a statement with its rows, so the statement ends with its connection. */
         @Override
         public void stream(Statement statement, int rows) throws SQLException {
             statement.setFetchSize(MariaDbDialect.fetchSize(statement, rows));

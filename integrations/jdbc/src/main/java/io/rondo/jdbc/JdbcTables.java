@@ -222,7 +222,7 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema, Loading
     @Override
     public Optional<String> documentType() {
         return database.dialect() instanceof Writing writing
-                ? writing.documentType().map(type -> DeclaredTypes.text(writing, Catalog.Declared.of(type)))
+                ? writing.documentType().map(type -> DeclaredTypes.text(writing, Catalog.DeclaredType.of(type)))
                 : Optional.empty();
     }
 

@@ -80,7 +80,7 @@ record TableSink<R>(Database database, String table, RowType<R> type, LoadRules 
 
     @Override
     public String name() {
-        return table + " of " + database.url();
+        return database.nameOf(table);
     }
 
     @Override

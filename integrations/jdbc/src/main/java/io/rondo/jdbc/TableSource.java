@@ -51,7 +51,7 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
 
     @Override
     public String name() {
-        return table + " of " + database.url();
+        return database.nameOf(table);
     }
 
     @Override

@@ -49,8 +49,8 @@ record TargetColumns(Database database) {
             Relation table = new Relation(session, sql);
             return withDocuments(catalog.demandedTypes(table), table);
         } catch (SQLException e) {
-            if (catalog.isDenied(
-                    e)) { // a user may add rows without the right to read any, and the sink checks each value
+            // a user may add rows without the right to read any, and the sink checks each value
+            if (catalog.isDenied(e)) {
                 return Schema.EMPTY;
             }
             throw e;

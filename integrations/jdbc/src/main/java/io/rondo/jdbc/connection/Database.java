@@ -38,6 +38,11 @@ public record Database(JdbcUrl url, Callable<String> password, Optional<String> 
         return url.dialect();
     }
 
+    /** The name of a source or a sink, which also tells the tables of one job apart. */
+    public String nameOf(String table) {
+        return table + " of " + url;
+    }
+
     /**
      * Connects outside the limit of connections, and waits only for a server that says it is busy: one that does not
      * answer cannot be told from a wrong URL. Tasks use a {@link Link} instead.

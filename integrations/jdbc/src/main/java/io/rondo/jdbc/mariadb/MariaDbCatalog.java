@@ -117,13 +117,13 @@ final class MariaDbCatalog extends Catalog {
     }
 
     @Override
-    public Map<String, Declared> declaredTypes(Relation table) throws SQLException {
-        Map<String, Declared> types = new HashMap<>();
+    public Map<String, DeclaredType> declaredTypes(Relation table) throws SQLException {
+        Map<String, DeclaredType> types = new HashMap<>();
         for (MariaDbColumn column : MariaDbColumn.of(table)) {
             String charset = column.collation() == null
-                    ? Declared.NO_CHARSET
+                    ? DeclaredType.NO_CHARSET
                     : column.collation().split("_", 2)[0];
-            types.put(column.name(), new Declared(column.type().toString(), charset));
+            types.put(column.name(), new DeclaredType(column.type().toString(), charset));
         }
         // The copy's key has whole columns, for which these are too long.
         Clause.of("SHOW KEYS FROM " + table.sql() + " WHERE Key_name = 'PRIMARY' AND Sub_part IS NOT NULL")

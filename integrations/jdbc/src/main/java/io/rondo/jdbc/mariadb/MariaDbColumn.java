@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * @param extra its other attributes, in lower case
  */
 record MariaDbColumn(String name, SqlType type, String collation, String extra) {
-    /** The columns of a table or a view, in their order; none for a query . */
+    /** The columns of a table or a view, in their order; none for a query. */
     static List<MariaDbColumn> of(Relation table) throws SQLException {
         if (!table.isNamed()) {
             return List.of();

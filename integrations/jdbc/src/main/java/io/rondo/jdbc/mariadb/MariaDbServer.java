@@ -208,7 +208,7 @@ final class MariaDbServer extends Server {
         }
         String charset = declared.charset();
         return Optional.of(type
-                + (charset.equals(Catalog.Declared.NO_CHARSET)
+                + (charset.equals(Catalog.DeclaredType.NO_CHARSET)
                         ? ""
                         : " CHARACTER SET " + charset + " COLLATE " + exactCollation(charset)));
     }
@@ -225,7 +225,7 @@ final class MariaDbServer extends Server {
 
     /** Without a collation, the values would be staged in the database's character set. */
     @Override
-    public Optional<String> following(String table, String column, SqlType type, boolean grown, String charset)
+    public Optional<String> mirroredType(String table, String column, SqlType type, boolean grown, String charset)
             throws SQLException {
         if (charset.equals(UNICODE) && collation(table, column).matches(" COLLATE (?!utf8mb4|binary).*")) {
             return Optional.of(type + " COLLATE " + exactCollation(UNICODE));
@@ -234,7 +234,7 @@ final class MariaDbServer extends Server {
     }
 
     @Override
-    public List<String> serversColumns(String table) throws SQLException {
+    public List<String> addedByServer(String table) throws SQLException {
         return MariaDbColumn.names(new Relation(session, table), MariaDbColumn::isServersKey);
     }
 

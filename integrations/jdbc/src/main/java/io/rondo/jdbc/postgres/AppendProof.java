@@ -13,7 +13,7 @@ import java.util.Set;
  * Shows by queries that PostgreSQL will accept appended rows. That spares the rehearsal, which takes as long as the load
  * and leaves as many dead rows. In any doubt there is no proof, and the rehearsal decides and words the error.
  */
-public final class AppendProof {
+final class AppendProof {
     /** Safely below the 2,704 bytes of an entry in a B-tree. */
     private static final int INDEXED_BYTES = 2000;
 

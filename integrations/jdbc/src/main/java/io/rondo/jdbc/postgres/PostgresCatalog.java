@@ -190,10 +190,10 @@ final class PostgresCatalog extends Catalog {
     }
 
     @Override
-    public Map<String, Declared> declaredTypes(Relation table) throws SQLException {
-        Map<String, Declared> types = new HashMap<>();
+    public Map<String, DeclaredType> declaredTypes(Relation table) throws SQLException {
+        Map<String, DeclaredType> types = new HashMap<>();
         PostgresServer.columns(table.session(), table.sql())
-                .forEach((name, type) -> types.put(name, Declared.of(type.toString())));
+                .forEach((name, type) -> types.put(name, DeclaredType.of(type.toString())));
         return types;
     }
 

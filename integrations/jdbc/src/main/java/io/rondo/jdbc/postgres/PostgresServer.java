@@ -673,7 +673,7 @@ final class PostgresServer extends Server {
     }
 
     @Override
-    public String overriding() {
+    public String identityOverride() {
         return " OVERRIDING SYSTEM VALUE";
     }
 

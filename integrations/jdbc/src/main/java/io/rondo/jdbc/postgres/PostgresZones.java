@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the time zones in which other clients of PostgreSQL begin, and lets the server read a time. */
+/** Finds the time zones in which other clients of PostgreSQL begin, and asks which instant a time's text means. */
 final class PostgresZones {
     private static final String ALTERED = """
             SELECT substr(setting, 10) FROM pg_db_role_setting, unnest(setconfig) setting WHERE setting ILIKE 'TimeZone=%'

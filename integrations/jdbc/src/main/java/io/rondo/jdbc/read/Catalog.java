@@ -30,11 +30,11 @@ public class Catalog {
             row -> new Tables.Reference(row.getString(1), row.getString(2), row.getBoolean(3));
 
     /** @param charset a hyphen if the column has none of its own */
-    public record Declared(String type, String charset) {
+    public record DeclaredType(String type, String charset) {
         public static final String NO_CHARSET = "-";
 
-        public static Declared of(String type) {
-            return new Declared(type, NO_CHARSET);
+        public static DeclaredType of(String type) {
+            return new DeclaredType(type, NO_CHARSET);
         }
     }
 
@@ -158,7 +158,7 @@ public class Catalog {
 
     // Types
 
-    public Map<String, Declared> declaredTypes(Relation table) throws SQLException {
+    public Map<String, DeclaredType> declaredTypes(Relation table) throws SQLException {
         return Map.of();
     }
 

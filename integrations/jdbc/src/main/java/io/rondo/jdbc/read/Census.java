@@ -80,7 +80,7 @@ public record Census(List<String> watched, List<Span> spans, List<Integer> newes
             Clause below = added.and(key.compared("<", floor.get()));
             List<String> bounds = new ArrayList<>();
             long rows = key.relation().count(below);
-            if (rows > 1 && key.relation().reading().isKnown()) {
+            if (rows > 1 && key.relation().reading().hasLimitAndWindows()) {
                 key.bounds(below, rows, MAX_SPANS).forEach(bound -> bounds.add(bound.get(0)));
             }
             bounds.add(floor.get().get(0));

@@ -149,7 +149,7 @@ public record Key(Relation relation, List<SourceColumn> columns) {
         if (columns.size() != 1) {
             return false;
         }
-        Optional<String> unfit = reading().values().isNoLong(columns.get(0));
+        Optional<String> unfit = reading().values().notLongCondition(columns.get(0));
         return unfit.isPresent() && !relation.has(rows.and(Clause.of("(" + unfit.get() + ")")));
     }
 }

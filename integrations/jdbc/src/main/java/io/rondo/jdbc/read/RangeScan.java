@@ -67,7 +67,7 @@ public record RangeScan(Database database, String table, Range range) {
         }
         List<String> terms = new ArrayList<>();
         fetched.subList(0, keyColumns).forEach(column -> terms.add(column.sql()));
-        // A row may be too large for a sort.
+        // An order that the index has needs no sort, for which a row may be too large.
         List<String> primary =
                 relation.reading().indexesHavePrimaryKey() && !range.order().unique()
                         ? relation.primaryKey()

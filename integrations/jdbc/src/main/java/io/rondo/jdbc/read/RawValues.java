@@ -135,7 +135,7 @@ public class RawValues {
     }
 
     /** The condition under which a value is null, or no whole number that fits a long. Empty if all values are. */
-    protected Optional<String> isNoLong(SourceColumn column) {
+    protected Optional<String> notLongCondition(SourceColumn column) {
         String sql = column.sql();
         if (column.isDecimal() || column.typeName().equals("BIGINT UNSIGNED")) {
             return Optional.of(isNull(column) + " OR " + sql + " <> ROUND(" + sql + ", 0) OR " + sql + " NOT BETWEEN "

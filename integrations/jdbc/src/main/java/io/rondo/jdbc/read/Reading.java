@@ -42,8 +42,8 @@ public class Reading {
 
     // Queries
 
-    /** Whether queries may use LIMIT and window functions. */
-    public final boolean isKnown() {
+    /** Whether queries may use LIMIT and window functions, as those of all known databases may. */
+    final boolean hasLimitAndWindows() {
         return this != STANDARD;
     }
 

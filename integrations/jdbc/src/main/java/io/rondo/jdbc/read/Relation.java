@@ -34,7 +34,7 @@ public record Relation(Session session, String sql) {
 
     /** The query for at most this many rows. Other databases give all, since each has its own way to say it. */
     public Clause limited(Clause query, int rows) {
-        return reading().isKnown() ? query.plus(" LIMIT " + rows) : query;
+        return reading().hasLimitAndWindows() ? query.plus(" LIMIT " + rows) : query;
     }
 
     public long count(Clause where) throws SQLException {
@@ -117,7 +117,7 @@ public record Relation(Session session, String sql) {
 
     /** Whether a column names its row: it has a unique index of its own, or is generated beside a primary key. */
     public boolean isId(String column) throws SQLException {
-        if (!isNamed() || !reading().isKnown()) {
+        if (!isNamed() || !reading().hasLimitAndWindows()) {
             return false;
         }
         List<String> primary = primaryKey();

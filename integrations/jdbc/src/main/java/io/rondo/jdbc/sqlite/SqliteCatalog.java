@@ -92,10 +92,12 @@ final class SqliteCatalog extends Catalog {
     }
 
     @Override
-    public Map<String, Declared> declaredTypes(Relation table) throws SQLException {
-        Map<String, Declared> types = new HashMap<>();
+    public Map<String, DeclaredType> declaredTypes(Relation table) throws SQLException {
+        Map<String, DeclaredType> types = new HashMap<>();
         Clause.of("PRAGMA table_xinfo(" + table.sql() + ")")
-                .query(table.session(), row -> types.put(row.getString("name"), Declared.of(row.getString("type"))));
+                .query(
+                        table.session(),
+                        row -> types.put(row.getString("name"), DeclaredType.of(row.getString("type"))));
         return types;
     }
 

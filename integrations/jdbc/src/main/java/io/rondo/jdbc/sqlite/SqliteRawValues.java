@@ -57,7 +57,7 @@ final class SqliteRawValues extends RawValues {
     }
 
     @Override
-    protected Optional<String> isNoLong(SourceColumn column) {
+    protected Optional<String> notLongCondition(SourceColumn column) {
         return Optional.of(isNull(column) + " OR typeof(" + column.sql() + ") <> 'integer'");
     }
 

@@ -58,7 +58,7 @@ public final class DatabaseLedger implements ServerLedger {
     /** The connection that has the lock, or null. Guarded by this object's monitor. */
     private Slot held;
 
-    /** By {@link TrackedSink#nameInLedger}; empty until they are needed. Guarded by this object's monitor. */
+    /** By {@link TrackedSink#target}; empty until they are needed. Guarded by this object's monitor. */
     private Map<String, Spellings> spellings = Map.of();
 
     private interface Work<T> {
@@ -111,7 +111,7 @@ public final class DatabaseLedger implements ServerLedger {
         if (spellings.isEmpty()) {
             spellings = call(this::spell);
         }
-        return spellings.get(sink.nameInLedger());
+        return spellings.get(sink.target());
     }
 
     /** Each table as the job names it, which is all that 0.6.0 seeks; with its schema; and without, if that means the same table. */
@@ -120,7 +120,7 @@ public final class DatabaseLedger implements ServerLedger {
         Map<String, Spellings> all = new HashMap<>();
         for (String table : tables) {
             if (!SqlWords.isUsualName(table)) {
-                all.put(SqlWords.unquoted(table), Spellings.of(SqlWords.unquoted(table)));
+                all.put(database.nameOf(table), Spellings.of(SqlWords.unquoted(table)));
                 continue;
             }
             QualifiedName name = server.resolve(table);
@@ -129,7 +129,7 @@ public final class DatabaseLedger implements ServerLedger {
                 names.add(name.table());
             }
             all.put(
-                    SqlWords.unquoted(table),
+                    database.nameOf(table),
                     new Spellings(
                             name.text(), qualified ? List.of(name.text()) : List.copyOf(names), List.copyOf(names)));
         }

@@ -49,7 +49,7 @@ public record DeclaredTypes(Map<String, String> types) {
         return new DeclaredTypes(types);
     }
 
-    public static String text(Dialect dialect, Catalog.Declared type) {
+    public static String text(Dialect dialect, Catalog.DeclaredType type) {
         return dialect.name() + " " + type.charset() + " " + type.type();
     }
 

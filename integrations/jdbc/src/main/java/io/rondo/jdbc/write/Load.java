@@ -314,7 +314,7 @@ public final class Load {
     public String insert(String source) {
         String written = String.join(", ", writtenColumns());
         return "INSERT INTO " + table() + " (" + written + ")"
-                + server.overriding() + " SELECT " + written
+                + server.identityOverride() + " SELECT " + written
                 + " FROM " + source;
     }
 

@@ -50,7 +50,7 @@ public abstract class Marker {
 
     public final String job;
 
-    public Marker(String id, String job) {
+    protected Marker(String id, String job) {
         this.id = id;
         this.job = job;
     }

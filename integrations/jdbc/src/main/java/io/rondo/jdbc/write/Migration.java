@@ -74,7 +74,7 @@ public final class Migration {
             }
         }
         if (!dropped.isEmpty()) {
-            dropped.removeAll(server.serversColumns(table));
+            dropped.removeAll(server.addedByServer(table));
         }
     }
 
@@ -84,7 +84,7 @@ public final class Migration {
         if (grown.isEmpty() && !source.isKept(server, field, column)) {
             return false;
         }
-        server.following(table, name, grown.orElse(column), grown.isPresent(), source.charset(server, field))
+        server.mirroredType(table, name, grown.orElse(column), grown.isPresent(), source.charset(server, field))
                 .ifPresentOrElse(type -> widened.put(name, type), () -> kept.add(name));
         return true;
     }
@@ -99,7 +99,7 @@ public final class Migration {
         }
     }
 
-    /** The type that holds the values of both; empty if the column has it, or none is known.  */
+    /** The type that holds the values of both; empty if the column has it, or none is known. */
     private Optional<String> wider(SqlType column, String declared) {
         SqlType wanted = SqlType.of(declared.replace("[]", ""), declared.endsWith("[]"));
         if (!server.hasWidths() || column.array() != wanted.array()) {

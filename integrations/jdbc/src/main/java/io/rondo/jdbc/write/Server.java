@@ -32,7 +32,7 @@ public abstract class Server implements AutoCloseable {
     public final String job;
     public final JdbcUrl url;
 
-    public Server(Session session, JdbcUrl url, String job) {
+    protected Server(Session session, JdbcUrl url, String job) {
         this.session = session;
         this.url = url;
         this.job = job;
@@ -220,13 +220,13 @@ public abstract class Server implements AutoCloseable {
      *
      * @param grown whether the type is larger than the column's, and not the column's own
      */
-    public Optional<String> following(String table, String column, SqlType type, boolean grown, String charset)
+    public Optional<String> mirroredType(String table, String column, SqlType type, boolean grown, String charset)
             throws SQLException {
         return grown ? Optional.of(type.toString()) : Optional.empty();
     }
 
     /** The columns that the server has added by itself, and that no mirror drops. */
-    public List<String> serversColumns(String table) throws SQLException {
+    public List<String> addedByServer(String table) throws SQLException {
         return List.of();
     }
 
@@ -325,12 +325,12 @@ public abstract class Server implements AutoCloseable {
     /** The term of ORDER BY by which each attempt gets its staged rows in the same order. */
     public abstract String stagedOrder(String name);
 
-    /** Deletes staged rows, which are given as a table with a condition. The session is in the user's zone. */
+    /** Deletes staged rows, which are given as a table with a condition. That condition is meant in the user's zone. */
     public void deleteStaged(String rows) throws SQLException {
         run("DELETE FROM " + rows);
     }
 
-    /** Runs the statements of an {@link InsertBatch}. A stopped task's open transaction would keep the table from being dropped. */
+    /** Runs the statements of an {@link InsertBatch}. They have no transaction, since that of a stopped task would keep the table from being dropped. */
     public void insertStaged(Work inserts) throws SQLException {
         inserts.run();
     }
@@ -454,7 +454,7 @@ public abstract class Server implements AutoCloseable {
     }
 
     /** What an INSERT needs before its query, so that an identity column takes the job's values. */
-    public String overriding() {
+    public String identityOverride() {
         return "";
     }
 

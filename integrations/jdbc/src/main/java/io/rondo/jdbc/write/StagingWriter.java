@@ -24,7 +24,7 @@ public final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSi
             int field, String quoted, SqlType type, boolean inKey, boolean required, UnaryOperator<Object> encoder) {}
 
     /** What the staging table asks of the rows. */
-    private record Layout(List<EncodedColumn> columns, Batch batch) {}
+    private record Layout(List<EncodedColumn> columns, Batch batch, boolean hasRanges) {}
 
     private final Link link;
     private final Database database;
@@ -44,7 +44,7 @@ public final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSi
     private StagingWriter(Link link, Database database, StagingTable staging, Attempt attempt, Layout layout) {
         this.link = link;
         this.database = database;
-        this.hasRanges = !Writing.of(database.dialect()).isFile();
+        this.hasRanges = layout.hasRanges();
         this.job = attempt.job();
         this.staging = staging;
         this.type = staging.type();
@@ -81,7 +81,7 @@ public final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSi
                     required.contains(column.quoted()),
                     staging.mode().loading().encoder(server, staging.table(), column, field.type())));
         }
-        return new Layout(columns, server.newBatch(staging.name(), staged));
+        return new Layout(columns, server.newBatch(staging.name(), staged), server.hasWidths());
     }
 
     @Override

@@ -80,7 +80,8 @@ public final class TableMarker extends Marker {
         return server.latestRows().isEmpty()
                 ? seen
                 : session.texts(
-                                "SELECT " + syntax.receipts() + " FROM " + table + " WHERE id = ?" + syntax.forUpdate(),
+                                "SELECT " + syntax.receipts() + " FROM " + table + " WHERE id = ?"
+                                        + server.latestRows(),
                                 id)
                         .get(0);
     }
