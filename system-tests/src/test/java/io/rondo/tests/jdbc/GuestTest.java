@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.client.JobFailed;
+import io.rondo.client.Jobs;
 import io.rondo.client.Rondo;
 import io.rondo.engine.planned.io.ServerLedger;
 import io.rondo.engine.planned.io.TrackedSink;
@@ -174,6 +175,54 @@ class GuestTest {
 
         assertFalse(loads("monday", "raw.t", shop.urlOf("ann")));
         assertTrue(loads("monday", "t", shop.urlOf("ann")));
+    }
+
+    @Test
+    void namesakesThatShareALedgerStayApart() throws Exception {
+        Shop shop = Shop.create("GRANT CREATE ON SCHEMA public TO ann_#;"
+                + " CREATE SCHEMA north AUTHORIZATION ann_#; CREATE SCHEMA south AUTHORIZATION ann_#");
+        assertTrue(loads("sunday", "first", shop.urlOf("ann")));
+        for (String schema : List.of("north", "south")) {
+            String url = shop.urlOf("ann") + "&currentSchema=" + schema + ",public";
+            assertTrue(loads("monday", schema + ".t", url), schema);
+            assertTrue(loads("tuesday", "t", url), schema);
+
+            assertFalse(loads("monday", "t", url), schema);
+            assertFalse(loads("tuesday", schema + ".t", url), schema);
+        }
+        assertEquals(List.of("public"), shop.schemasWithOwnTables());
+    }
+
+    @Test
+    void aJobIsNotPublishedToANamesakeOfItsTable() throws Exception {
+        String option = "&rondoSchema=" + databases.newSchema(Kind.POSTGRES).name();
+        Schema north = databases.newSchema(Kind.POSTGRES);
+        Schema south = databases.newSchema(Kind.POSTGRES);
+        List.of(north, south).forEach(tenant -> tenant.sql("CREATE TABLE t (id bigint)"));
+        try (Job<Event> job = new Job<>(Jdbc.database(north.url() + option).table("t", Event.class))) {
+            job.prepare(List.of(new Event(1)));
+            var own = job.sink;
+            job.sink = Jdbc.database(south.url() + option).table("t", Event.class);
+            String refusal = assertThrows(Exception.class, job::publish).getMessage();
+            assertTrue(refusal.contains(north.name() + ".t"), refusal);
+            job.sink = own;
+            job.publish();
+        }
+        assertEquals(List.of("1"), north.sql("SELECT id FROM t"));
+        assertEquals(List.of(), south.sql("SELECT id FROM t"));
+    }
+
+    @Test
+    void aTableThatIsRestoredWithItsOwnLedgerIsNotReplaced(@TempDir Path directory) throws Exception {
+        Shop shop = Shop.create("CREATE SCHEMA raw AUTHORIZATION ann_#");
+        Jobs strict = rondo.runId("monday").setting("rondo.reused-id", "fail");
+        String target = "raw.t@" + shop.urlOf("ann");
+        strict.run(RunIdsTest.Load.class, target);
+        String file = directory.resolve("dump").toString();
+        databases.plain().run("pg_dump", shop.adminUrl(), "-Fc", "-f", file);
+        databases.plain().run("pg_restore", shop.adminUrl(), "--clean", file);
+
+        assertTrue(strict.run(RunIdsTest.Load.class, target).nothingNew());
     }
 
     @OnDatabases(except = "SQLITE")

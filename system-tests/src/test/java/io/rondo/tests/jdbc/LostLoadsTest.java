@@ -59,6 +59,7 @@ class LostLoadsTest {
     void aJobThatIsLostWhileItCleansUpBlocksNoId(WrittenDatabases.Kind kind) throws Exception {
         WrittenDatabases.Schema schema = databases.newSchema(kind);
         String url = schema.url();
+        schema.sql("CREATE TABLE events (id bigint)");
         String job = "j1-1-" + UUID.randomUUID();
         JobPlan plan = Plans.define(new RunIdsTest.Load(), List.of("events@" + url), Map.of());
         Participant tables = Participant.of(plan, job).get(0).withRunId(job);

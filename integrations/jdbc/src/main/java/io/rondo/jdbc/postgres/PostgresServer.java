@@ -200,9 +200,11 @@ final class PostgresServer extends Server {
 
     @Override
     public List<String> identity(String table) throws SQLException {
-        return rows("SELECT concat(oid, '/', to_regclass(" + literal(TableMarker.TABLE) + ")::oid), to_regclass("
-                        + literal(table) + ")::oid FROM pg_database WHERE datname = current_database()")
+        List<String> words = rows("SELECT oid || '/' || to_regclass(" + literal(markerTable(List.of(table)))
+                        + ")::oid, to_regclass(" + literal(table)
+                        + ")::oid FROM pg_database WHERE datname = current_database()")
                 .get(0);
+        return words.get(0) == null ? List.of() : words;
     }
 
     @Override

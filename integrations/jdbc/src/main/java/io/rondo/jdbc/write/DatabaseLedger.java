@@ -16,16 +16,16 @@ import java.nio.file.Path;
 import java.sql.Driver;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /**
  * A ledger whose entries are {@link Marker}s. Each call has a connection of its own, unless the ledger holds a lock. Calls
@@ -114,7 +114,10 @@ public final class DatabaseLedger implements ServerLedger {
         return spellings.get(sink.target());
     }
 
-    /** Each table as the job names it, which is all that 0.6.0 seeks; with its schema; and without, if that means the same table. */
+    /**
+     * 0.6.0 knows a table only as a job spells it, which may mean another table in another search path. A table that lies beside
+     * the usual ledger is also known as {@code ./NAME}, so that both can be restored under another name.
+     */
     private Map<String, Spellings> spell(Server server) throws SQLException {
         boolean qualified = server.qualifiesNames(tables);
         Map<String, Spellings> all = new HashMap<>();
@@ -124,14 +127,17 @@ public final class DatabaseLedger implements ServerLedger {
                 continue;
             }
             QualifiedName name = server.resolve(table);
-            Set<String> names = new LinkedHashSet<>(List.of(SqlWords.unquoted(table), name.text()));
-            if (server.resolve(server.quoted(name.table())).equals(name)) {
-                names.add(name.table());
+            String spelt = SqlWords.unquoted(table);
+            List<String> certain = new ArrayList<>(List.of(name.text()));
+            List<String> likely = new ArrayList<>(List.of(spelt, name.text()));
+            if (server.resolve(TableMarker.TABLE).schema().equals(name.schema())) {
+                certain.add("./" + name.table());
+                likely.add(name.table());
             }
-            all.put(
-                    database.nameOf(table),
-                    new Spellings(
-                            name.text(), qualified ? List.of(name.text()) : List.copyOf(names), List.copyOf(names)));
+            List<String> written = qualified
+                    ? List.of(name.text())
+                    : Stream.concat(Stream.of(spelt), certain.stream()).toList();
+            all.put(database.nameOf(table), new Spellings(name.text(), written, certain, likely));
         }
         return all;
     }

@@ -1,5 +1,6 @@
 package io.rondo.jdbc.write;
 
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.io.PendingCommit.Progress;
 import io.rondo.engine.planned.io.PendingTables;
 import io.rondo.formats.row.RowType;
@@ -9,6 +10,7 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,17 +39,42 @@ record MarkedCommit(
         String claim)
         implements PendingTables {
     private static final String CLAIM_LINE = "claim ";
+    private static final String RESOLVED_LINE = "resolved ";
     private static final Pattern TABLE_LINE = Pattern.compile("table (rondo_[0-9a-f]{32}) (\\S+)( skips)?");
 
     /** Above the calls of a master, which have the ordinal of their step in their upper half. */
     private static final long FIRST_CALL = 4L << Integer.SIZE;
 
     /** The lines that name these tables and the claim among a marker's receipts. */
-    static List<String> lines(List<StagingTable> tables, String claim) {
+    static List<String> lines(Server server, List<StagingTable> tables, String claim) throws SQLException {
         Stream<String> named = tables.stream()
                 .map(table -> "table " + table.name() + " " + URLEncoder.encode(table.table(), StandardCharsets.UTF_8)
                         + (table.mode().allowsSkippedRows() ? " skips" : ""));
-        return Stream.concat(named, Stream.of(CLAIM_LINE + claim)).toList();
+        List<String> lines = new ArrayList<>(named.toList());
+        lines.add(CLAIM_LINE + claim);
+        if (server.qualifiesNames(tables.stream().map(StagingTable::table).toList())) {
+            lines.add(resolved(server, tables));
+        }
+        return lines;
+    }
+
+    private static String resolved(Server server, List<StagingTable> tables) throws SQLException {
+        List<String> names = new ArrayList<>();
+        for (StagingTable table : tables) {
+            names.add(server.resolve(table.table()).text());
+        }
+        return RESOLVED_LINE + URLEncoder.encode(String.join(", ", names), StandardCharsets.UTF_8);
+    }
+
+    /** A marker that is found from any search path must not lead its rows to a namesake of their table. */
+    static void requireSameTables(Server server, List<StagingTable> tables, List<String> lines) throws SQLException {
+        for (String line : lines) {
+            if (line.startsWith(RESOLVED_LINE) && !line.equals(resolved(server, tables))) {
+                throw new ConnectorRefusal("The job writes to "
+                        + URLDecoder.decode(line.substring(RESOLVED_LINE.length()), StandardCharsets.UTF_8)
+                        + ", but its names mean other tables in this search path. Use the job's own URL.");
+            }
+        }
     }
 
     static String claimIn(List<String> lines) {

@@ -113,7 +113,7 @@ public final class TableCommitter implements ReplacingCommitter, ClaimingCommitt
             server.takeOver(marker, call);
             server.transaction(() -> {
                 marker.hold(call);
-                marker.setReceipts(MarkedCommit.lines(tables, claim));
+                marker.setReceipts(MarkedCommit.lines(server, tables, claim));
                 for (StagingTable table : tables) {
                     table.create(server);
                 }
@@ -135,7 +135,7 @@ public final class TableCommitter implements ReplacingCommitter, ClaimingCommitt
         retrying((server, marker) -> {
             server.takeOver(marker, call);
             List<String> stored = new ArrayList<>(written);
-            stored.addAll(MarkedCommit.lines(tables, MarkedCommit.claimIn(marker.receipts())));
+            stored.addAll(MarkedCommit.lines(server, tables, MarkedCommit.claimIn(marker.receipts())));
             if (began.isPresent()) {
                 stored.add(Replacements.line(server, began.get()));
             }
@@ -322,6 +322,7 @@ public final class TableCommitter implements ReplacingCommitter, ClaimingCommitt
     }
 
     private List<Load> storedLoads(Server server, List<String> stored, Vote given) throws SQLException {
+        MarkedCommit.requireSameTables(server, tables, stored);
         List<Change> changes = changesIn(stored);
         if (!digest(changes).equals(given.digest())) {
             throw new ConnectorRefusal("The job's marker has been altered.");
@@ -367,6 +368,9 @@ public final class TableCommitter implements ReplacingCommitter, ClaimingCommitt
             }
             if (published.isPresent()) {
                 List<Change> changes = changesIn(marker.receipts());
+                if (changes.stream().anyMatch(change -> !change.dropped().isEmpty())) {
+                    MarkedCommit.requireSameTables(server, tables, marker.receipts());
+                }
                 Replacements replacements = new Replacements(server, marker.receipts());
                 if (digest(changes).equals(Vote.parse(published.get()).digest())) {
                     for (int i = 0; i < changes.size(); i++) {

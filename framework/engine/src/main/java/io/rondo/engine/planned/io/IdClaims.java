@@ -74,7 +74,8 @@ public final class IdClaims {
     private record Claim(String job, String text, Optional<Long> committed, String marks) {
         boolean has(Spellings table) {
             String claimed = text.lines().findFirst().orElse("");
-            return table.sought().stream().map(RunLedger::digest).anyMatch(claimed::contains);
+            List<String> names = noted(1).isPresent() ? table.certain() : table.likely();
+            return names.stream().map(RunLedger::digest).anyMatch(claimed::contains);
         }
 
         Optional<String> noted(int group) {
@@ -141,6 +142,7 @@ public final class IdClaims {
     Found find(String id) throws IOException {
         List<Claim> claims = read(ofId(id));
         List<Target> targets = new ArrayList<>();
+        long latest = 0;
         for (TrackedSink table : tables) {
             Spellings name = ledger.spellingsOf(table);
             List<Claim> own = claims.stream().filter(claim -> claim.has(name)).toList();
@@ -148,15 +150,11 @@ public final class IdClaims {
             List<Commit> commits = new ArrayList<>();
             for (Claim claim : held ? List.<Claim>of() : own) {
                 commits.add(new Commit(claim.noted(1).orElse(""), fate(claim, table)));
+                latest = Math.max(latest, claim.committed().orElseThrow());
             }
             targets.add(new Target(table.target(), held ? Optional.of(taken(id, table)) : Optional.empty(), commits));
         }
-        return new Found(
-                targets,
-                claims.stream()
-                        .flatMap(claim -> claim.committed().stream())
-                        .reduce(Math::max)
-                        .orElse(0L));
+        return new Found(targets, latest);
     }
 
     private Fate fate(Claim claim, TrackedSink table) throws IOException {
@@ -179,7 +177,7 @@ public final class IdClaims {
         ledger.put(
                 ofJob(id, job) + CLAIM,
                 spellings().stream()
-                                .flatMap(name -> name.written().stream())
+                                .flatMap(name -> name.written().stream().limit(input.isPresent() ? Long.MAX_VALUE : 1))
                                 .map(RunLedger::digest)
                                 .collect(Collectors.joining(" "))
                         + input.map(digest ->

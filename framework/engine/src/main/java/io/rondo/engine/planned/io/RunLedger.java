@@ -36,13 +36,14 @@ public interface RunLedger {
      * The names of a table in claims.
      *
      * @param full the one name that all spellings share
-     * @param written those that a new claim gets
-     * @param sought those that mean this table in any claim
+     * @param written those that a new claim gets; 0.6.0 writes only the first
+     * @param certain those that mean only this table, and that new claims have
+     * @param likely those that are taken for it in a claim of 0.6.0
      */
-    record Spellings(String full, List<String> written, List<String> sought) {
+    record Spellings(String full, List<String> written, List<String> certain, List<String> likely) {
         /** Of a table that has only this name. */
         public static Spellings of(String name) {
-            return new Spellings(name, List.of(name), List.of(name));
+            return new Spellings(name, List.of(name), List.of(name), List.of(name));
         }
     }
 

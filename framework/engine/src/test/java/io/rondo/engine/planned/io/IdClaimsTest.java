@@ -110,6 +110,13 @@ class IdClaimsTest {
     }
 
     @Test
+    void aCommitToAnotherTableExcusesNoneToThisOne() throws IOException {
+        entries.put("id." + RunLedger.digest("a") + ".job.claim", RunLedger.digest("items"));
+        entries.put("id." + RunLedger.digest("a") + ".job.committed." + MONDAY.toEpochMilli(), "");
+        assertEquals(0, claims.find("a").latest());
+    }
+
+    @Test
     void theEntriesAreThoseOfTheLastReleaseWithMoreAfterTheTables() throws IOException {
         String job = "." + RunLedger.digest("job") + ".";
         String table = RunLedger.digest("orders");
