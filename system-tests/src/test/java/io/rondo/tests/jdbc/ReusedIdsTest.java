@@ -167,6 +167,13 @@ class ReusedIdsTest {
     }
 
     @Test
+    void aLoadWhoseRowsAreAllSetAsideHasNoneToLose() throws Exception {
+        target = List.of(directory + "/out", "--type", "n=Long", "--rejects", directory + "/rejects");
+        loads("id,n\n1,many\n", ID, "fail");
+        isRetry("id,n\n1,many\n", ID);
+    }
+
+    @Test
     void inAnIcebergTableWhoseOrphansAreRemoved() throws Exception {
         Path lake = directory.resolve("lake");
         String catalog = "iceberg:jdbc:sqlite:" + directory.resolve("catalog.db");

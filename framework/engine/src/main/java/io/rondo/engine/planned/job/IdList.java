@@ -12,6 +12,7 @@ import io.rondo.engine.planned.load.Evidence.Commit;
 import io.rondo.engine.planned.load.Evidence.Fate;
 import io.rondo.engine.planned.load.Evidence.Target;
 import io.rondo.engine.planned.position.Position;
+import io.rondo.engine.recorded.CounterNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,7 +34,9 @@ import java.util.stream.Stream;
  */
 public record IdList(Storage storage, String directory, Position ids, boolean reserved) {
     private static final Pattern TAGGED = Pattern.compile("-\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
-    private static final Pattern WROTE_ROWS = Pattern.compile("\n    \"rondo\\.output-records\": [1-9]");
+
+    /** The counter of the records in all outputs, and so of the rejects too. */
+    private static final String WRITTEN = "rondo.output-records";
 
     /** By what the files of a load are known. The names are stored. */
     enum Trace {
@@ -55,12 +59,17 @@ public record IdList(Storage storage, String directory, Position ids, boolean re
 
         /** @param success the marker of the list, which is that of the last load */
         Note completedBy(byte[] success) {
-            boolean wrote = WROTE_ROWS
-                    .matcher(new String(success, StandardCharsets.UTF_8))
-                    .find();
-            return submission.isEmpty()
-                    ? new Note(wrote ? trace : Trace.NO_ROWS, ListedFiles.submission(success), input)
-                    : this;
+            if (!submission.isEmpty()) {
+                return this;
+            }
+            boolean wrote = counter(success, WRITTEN) > counter(success, CounterNames.REJECTED_ROWS);
+            return new Note(wrote ? trace : Trace.NO_ROWS, ListedFiles.submission(success), input);
+        }
+
+        private static long counter(byte[] success, String name) {
+            Matcher line = Pattern.compile("\n    \"" + Pattern.quote(name) + "\": (\\d{1,18})")
+                    .matcher(new String(success, StandardCharsets.UTF_8));
+            return line.find() ? Long.parseLong(line.group(1)) : 0;
         }
 
         boolean hasWritten(String name) {
