@@ -182,6 +182,8 @@ public final class Settlement {
                                 .map(OutputTarget::uri)
                                 .filter(uri -> !(place instanceof LedgerPlace) || uri.startsWith("file:"))
                                 .toList());
+            } else if (run.isPresent() && place instanceof LedgerPlace && databases.size() == 1) {
+                giveUp(run.get().submission(), List.of()); // its marker and its id were restored with the record
             }
             log.remove();
         }

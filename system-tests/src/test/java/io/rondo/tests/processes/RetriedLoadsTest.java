@@ -293,6 +293,21 @@ class RetriedLoadsTest {
         assertNothingLeft(schema);
     }
 
+    /** The database is reached by another name, as one is that was restored from a dump of that moment. */
+    @Test
+    void givingUpARunInARestoredDatabaseFreesItsId() throws Exception {
+        Schema schema = databases.newSchema(Kind.POSTGRES);
+        Disk.deleteTree(kill(schema, Map.of("restored", "SINK_PREPARING")));
+        String run = schema.sql("SELECT split_part(job, '.', 3) FROM rondo_commits WHERE job LIKE 'run.%.alive'")
+                .get(0);
+        Commands.run(0, List.of("recover", "--give-up", run, schema.url().replace("127.0.0.1", "localhost")));
+        assertEquals(
+                List.of(),
+                Commands.run(0, List.of("run-ids", schema.url(), "restored")).findValuesAsText("committed"));
+        retry(schema, "restored");
+        assertOnce(schema, "restored");
+    }
+
     @Test
     void theCommandFindsARunThroughTheHomeOfItsMachine() throws Exception {
         Schema schema = databases.newSchema(Kind.SQLITE);
