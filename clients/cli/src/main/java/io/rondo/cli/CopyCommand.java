@@ -29,6 +29,7 @@ import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.formats.table.FileTable;
 import io.rondo.formats.table.Location;
@@ -105,8 +106,8 @@ public final class CopyCommand extends Command {
     }
 
     @Override
-    protected String reworded(String refusal) {
-        return CopyAdvice.reworded(refusal);
+    protected String reworded(String refusal, Throwable cause) {
+        return CopyAdvice.reworded(refusal, Advice.of(cause));
     }
 
     @Override
@@ -232,7 +233,7 @@ public final class CopyCommand extends Command {
         } catch (JobFailed e) {
             JobStatus end = engine.endOf(e);
             ExitCode exit = JobReport.exitCode(end);
-            System.err.println(CopyReport.of(e, CopyOptions.parse(line)));
+            System.err.println(CopyReport.of(end, CopyOptions.parse(line)));
             return print(new Printout(exit, "", JobJson.document(end, List.of()).with("exitCode", exit.number())));
         }
     }
@@ -304,8 +305,9 @@ public final class CopyCommand extends Command {
             job.submit().await();
             engine.warnOfOutputsThatEndHere();
         } catch (JobFailed e) {
-            exit = JobReport.exitCode(engine.endOf(e));
-            System.err.println(CopyReport.of(e, CopyOptions.parse(line)));
+            JobStatus failed = engine.endOf(e);
+            exit = JobReport.exitCode(failed);
+            System.err.println(CopyReport.of(failed, CopyOptions.parse(line)));
         }
         ReportingEngine.Ended end = engine.lastEnded();
         if (line.hasOption("json")) {

@@ -6,11 +6,11 @@ import io.rondo.cli.copy.Copy;
 import io.rondo.cli.copy.CopyAdvice;
 import io.rondo.cli.copy.CopyArguments;
 import io.rondo.cli.copy.Transfer;
-import io.rondo.client.JobFailed;
 import io.rondo.client.engine.IdleRuns;
 import io.rondo.command.Printout;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.formats.table.Table;
+import io.rondo.jobmaster.client.FailureText;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import java.util.ArrayList;
@@ -23,8 +23,13 @@ record CopyReport(List<Transfer> transfers) {
     /** The codes with which readers and writers refuse a value. */
     private static final Set<String> OF_VALUES = Set.of("file-corrupt", "not-serialisable", "connector-refused");
 
-    static String of(JobFailed failure, CopyArguments given) {
-        return CopyAdvice.reworded(failure.getMessage())
+    /** Why a job has not succeeded. */
+    static String of(JobStatus end, CopyArguments given) {
+        var failure = end.failure();
+        if (failure == null) {
+            return FailureText.of(end);
+        }
+        return CopyAdvice.reworded(FailureText.of(end), failure.advice())
                 + (OF_VALUES.contains(failure.code()) ? "\n" + CopyAdvice.forValues(given) : "");
     }
 
@@ -57,7 +62,9 @@ record CopyReport(List<Transfer> transfers) {
         JsonObject document = JobJson.document(end.status(), end.outputs());
         var failure = end.status().failure();
         if (failure != null) {
-            document.with("failure", JobJson.failure(failure).with("message", CopyAdvice.reworded(failure.message())));
+            document.with(
+                    "failure",
+                    JobJson.failure(failure).with("message", CopyAdvice.reworded(failure.message(), failure.advice())));
         }
         return document.with(
                 "tables",

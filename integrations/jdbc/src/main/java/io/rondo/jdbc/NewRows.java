@@ -11,6 +11,7 @@ import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.engine.planned.io.TrackedSource;
 import io.rondo.engine.planned.position.PositionCommands;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.reject.RejectingSource;
 import io.rondo.jdbc.connection.Link;
 import io.rondo.jdbc.connection.Session;
@@ -535,7 +536,8 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
             warn("rows have appeared or changed whose " + column + " is "
                     + (last.seen().isPresent() ? "" : "at or ") + "below the position " + Clause.textOf(last.value())
                     + " (at least " + strangers
-                    + "). No incremental run reads them. Load them with Jdbc.rows, reset"
+                    + "). No incremental run reads them. "
+                    + new Advice("Load them with Jdbc.rows, reset", "Reset").inWarning()
                     + " the position, or go back to a lower value with " + setCommand() + ".");
         }
         // Values that have begun again may lie where rows are only counted, and be fewer than before.

@@ -7,6 +7,7 @@ import io.rondo.base.wire.Wire;
 import io.rondo.commit.run.DriverCommit;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -49,7 +50,7 @@ final class SparkJob implements Runnable {
             outputs.commit(this::awaitRetry);
             end(JobState.SUCCEEDED, null);
         } catch (CancellationException e) {
-            end(JobState.KILLED, failure(ErrorKind.USER, ErrorCode.KILLED.text(), e.getMessage()));
+            end(JobState.KILLED, failure(ErrorKind.USER, ErrorCode.KILLED.text(), e.getMessage(), e));
         } catch (Exception | Error e) { // without an end the client would wait for ever
             LOG.debug("{} has failed", watch.job(), e);
             end(JobState.FAILED, failure(e));
@@ -85,10 +86,11 @@ final class SparkJob implements Runnable {
                 return failure(
                         sink.isTransient() ? ErrorKind.RETRYABLE : ErrorKind.USER,
                         sink.isRefusal() ? ErrorCode.CONNECTOR_REFUSED.text() : "connector-failed",
-                        sink.getMessage());
+                        sink.getMessage(),
+                        e);
             }
             if (cause instanceof RondoException known) {
-                return failure(known.kind(), known.code(), known.getMessage());
+                return failure(known.kind(), known.code(), known.getMessage(), e);
             }
         }
         if (e instanceof ExecutionException) {
@@ -96,14 +98,15 @@ final class SparkJob implements Runnable {
                     ErrorKind.RETRYABLE,
                     "spark-failed",
                     "Spark has given up: "
-                            + e.getCause().toString().lines().findFirst().orElse(""));
+                            + e.getCause().toString().lines().findFirst().orElse(""),
+                    e);
         }
         return e instanceof IOException
-                ? failure(ErrorKind.RETRYABLE, "io-failed", e.toString())
-                : failure(ErrorKind.INTERNAL, "internal", e.toString());
+                ? failure(ErrorKind.RETRYABLE, "io-failed", e.toString(), e)
+                : failure(ErrorKind.INTERNAL, "internal", e.toString(), e);
     }
 
-    private static Failure failure(ErrorKind kind, String code, String message) {
-        return new Failure(kind.name(), code, message, "", "", "", "");
+    private static Failure failure(ErrorKind kind, String code, String message, Throwable cause) {
+        return new Failure(kind.name(), code, message, "", "", "", "", "", "", Advice.of(cause));
     }
 }

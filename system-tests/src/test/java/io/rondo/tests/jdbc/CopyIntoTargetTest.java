@@ -12,6 +12,7 @@ import io.rondo.cli.copy.Survey;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.tests.jdbc.Databases.Kind;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -232,6 +233,29 @@ class CopyIntoTargetTest extends CopyCommands {
         }
         assertNoJava(load(2, "id,n\n1,2\n", "@one.csv --append"));
         assertNoJava(load(2, "id,n\n" + "1,2\n".repeat(30) + "1,2,3\n1,2\n", "@long"));
+    }
+
+    @Test
+    void theAdviceOfATaskNamesOptions() throws Exception {
+        String rows = "id,n\n" + "1,2\n".repeat(3000);
+        assertAdvises(", use -D rondo.csv=short-rows.", load(2, rows + "1\n", "@out --sample 1"));
+        assertAdvises(", use -D rondo.csv=quote=none.", load(2, rows + "1,\"a\"b\n", "@out --sample 1"));
+        Files.write(directory.resolve("in.csv"), (rows.repeat(100) + "1,café\n").getBytes(StandardCharsets.ISO_8859_1));
+        assertAdvises(
+                ", use -D rondo.csv=charset=NAME.",
+                copy(1, "@in.csv @out --sample 1 --type n=String --fail-on-warning"));
+        sql(Kind.POSTGRES, "CREATE TABLE walls (seen timestamp)");
+        assertAdvises(
+                ". Give its type and pattern with --type.",
+                load(
+                        1,
+                        "seen\n2024-03-05 10:00 CET\n",
+                        databases.url(Kind.POSTGRES) + " --as walls --append --type seen=String"));
+    }
+
+    private static void assertAdvises(String words, JsonNode refusal) {
+        assertNoJava(refusal);
+        assertTrue(refusal.at("/failure/message").asText().contains(words), refusal::toString);
     }
 
     private static void assertNoJava(JsonNode refusal) {

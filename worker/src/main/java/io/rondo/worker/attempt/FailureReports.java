@@ -11,6 +11,7 @@ import io.rondo.engine.executed.operator.EmittedInCleanup;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.job.MissingClass;
 import io.rondo.engine.planned.loading.Organisations;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.pipe.CommandFailed;
 import io.rondo.engine.recorded.reject.TooManyRejects;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
@@ -134,7 +135,8 @@ final class FailureReports {
                 code,
                 message + unnamedCause(cause, code, message),
                 attempt.position().toString(),
-                log);
+                log,
+                Advice.of(failure));
     }
 
     /** A wrapper that quotes its cause's message says nothing of a cause that has none. */

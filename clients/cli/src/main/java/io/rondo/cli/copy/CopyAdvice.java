@@ -1,12 +1,13 @@
 package io.rondo.cli.copy;
 
+import io.rondo.engine.recorded.Advice;
+import io.rondo.formats.table.GeneratedRows;
 import io.rondo.formats.table.Location;
 import java.util.List;
 import java.util.Map;
 
-/** Readers and sinks advise the author of a program. This gives their advice in the options of {@code bin/copy}. */
+/** Gives the {@link Advice} of errors in the options of {@code bin/copy}. */
 public final class CopyAdvice {
-    private static final String CALL = "\\w+(?:\\((?:'.{1,6}?'|[^()]|\\([^()]*\\))*\\))?";
     private static final String REWRITE =
             "copy the target to a new one with --type COLUMN=TYPE, and go on with that one";
     private static final String AS_IN_TARGET =
@@ -14,11 +15,7 @@ public final class CopyAdvice {
 
     /** Regular expressions with their replacements, in the order in which they apply. */
     private static final List<Map.Entry<String, String>> REWORDINGS = List.of(
-            Map.entry(" \\(Row_\\w+\\)|A record that was emitted cannot be written: .*?Exception: ", ""),
             Map.entry("The record Row_\\w+ does", "The source does"),
-            Map.entry("CsvOptions\\." + CALL + " or (?=-D )|CsvOptions has .*?, and (?=-D )", ""),
-            Map.entry("CsvOptions\\." + CALL + "(?=, or give no delimiter)", "-D rondo.csv=delimiter=CHARACTER"),
-            Map.entry(": CsvOptions\\..*?(?=\\. Read it as an input)", ""),
             Map.entry(
                     "Choose another output, .* To add the new columns, call addingColumns\\(\\) on the output",
                     "Only Parquet, Avro and JSON can gain columns. Choose another output"),
@@ -31,21 +28,7 @@ public final class CopyAdvice {
             Map.entry(
                     "the record has no such component\\. Add one, or let the table follow with mirroring\\(\\)",
                     "the source has no such column. Add it to the source, or make it optional in the table"),
-            Map.entry(
-                    "Rename the components?, or annotate (it|them) with @Column",
-                    "Copy files with other columns apart"),
-            Map.entry("To tell them apart, add a component with @Column\\(\".*?\"\\)", "Rename one of them"),
-            Map.entry(
-                    "To read the objects below (\\S+), use Json\\.rows\\(.*?\"\\)",
-                    "Its rows lie below $1, so copy this file apart"),
-            Map.entry(" To go on in each such case, add skipping.*? to the scan\\.", ""),
-            Map.entry("Parse it into a class of java\\.time", "Give its type and pattern with --type"),
             Map.entry("with @Decimal, or (with --type) in bin/copy", "$1"),
-            Map.entry(
-                    " If that is intended, write with WriteMode\\.allowingSkippedRows\\(\\)\\.| A program can wait longer, with Jdbc\\.retryFor\\.| \\(see Jdbc\\.retryFor\\)",
-                    ""),
-            Map.entry("Jdbc\\.maxConnections", "--connections"),
-            Map.entry("Load them with Jdbc\\.rows, reset", "Reset"),
             Map.entry(
                     "Give it SaveMode\\.OVERWRITE, or leave out asFile\\(\\)",
                     "Name a directory, without a format's suffix"),
@@ -53,8 +36,8 @@ public final class CopyAdvice {
 
     private CopyAdvice() {}
 
-    public static String reworded(String message) {
-        String text = message;
+    public static String reworded(String message, Map<String, String> advice) {
+        String text = GeneratedRows.withoutClassNames(Advice.forCommand(message, advice));
         for (Map.Entry<String, String> rewording : REWORDINGS) {
             text = text.replaceAll(rewording.getKey(), rewording.getValue());
         }

@@ -121,7 +121,7 @@ final class SourceTables {
                 settings,
                 note -> {
                     if (note.textColumns().isEmpty()) {
-                        new Note(note.level(), CopyAdvice.reworded(note.text())).tell();
+                        note.tell();
                     } else {
                         notes.accept(note);
                     }

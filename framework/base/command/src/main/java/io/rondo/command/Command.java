@@ -131,7 +131,7 @@ public abstract class Command {
             Throwable e =
                     thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
             ExitCode exit = exitCode(e);
-            String message = reworded(message(options, e));
+            String message = reworded(message(options, e), e);
             report(badUse(e) ? withHelp(message) : message, e, trace);
             if (json || e instanceof ParseException && Arrays.asList(args).contains("--" + JSON)) {
                 print(withWarnings(refusal(exit, e, message)));
@@ -146,7 +146,7 @@ public abstract class Command {
 
     /** Prints an error as one that ends the command is printed, for a command that goes on. */
     protected final void report(Throwable e, CommandLine line) {
-        report(reworded(message(allOptions(), e)), e, line.hasOption("stack-trace"));
+        report(reworded(message(allOptions(), e), e), e, line.hasOption("stack-trace"));
     }
 
     private CommandLine parse(Options options, String[] args) throws ParseException {
@@ -289,7 +289,7 @@ public abstract class Command {
     }
 
     /** The message of a refusal as the users of this command should read it. */
-    protected String reworded(String refusal) {
+    protected String reworded(String refusal, Throwable cause) {
         return refusal;
     }
 

@@ -92,8 +92,8 @@ public final class CountedWarnings {
         if (rows > 0) {
             warnings.add(String.format(
                     Locale.ROOT,
-                    "Text that is not UTF-8 was read as Windows-1252, in %,d %s of %s. To name the character set, use"
-                            + " CsvOptions.withCharset or -D rondo.csv=charset=NAME.",
+                    "Text that is not UTF-8 was read as Windows-1252, in %,d %s of %s. To name the character set, use "
+                            + new Advice("CsvOptions.withCharset or ", "").inWarning() + "-D rondo.csv=charset=NAME.",
                     rows,
                     rows == 1 ? "row" : "rows",
                     examples(counters, CounterNames.WINDOWS_1252_FILE, rows, "CSV", " and other files")));

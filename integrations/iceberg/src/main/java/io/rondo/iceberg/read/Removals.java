@@ -2,6 +2,7 @@ package io.rondo.iceberg.read;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.executed.connector.Connectors;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.iceberg.catalog.ManifestThreads;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -85,14 +86,16 @@ final class Removals {
             }
         }
         if (!refused.isEmpty()) {
-            throw new IllegalPlan("Rows were changed or deleted since the last run, by the "
+            var advice = new Advice(
+                    " To go on in each such case, add " + String.join(" and ", options) + " to the scan.", "");
+            throw advice.on(new IllegalPlan("Rows were changed or deleted since the last run, by the "
                     + refused.get(0).operation() + " of snapshot "
                     + refused.get(0).snapshotId()
                     + (refused.size() == 1 ? "" : " and " + (refused.size() - 1) + " more")
                     + ". To pass over that, with any rows that it has added, and read the other snapshots, run "
                     + following.set(from.passing(
                             refused.stream().map(Snapshot::snapshotId).toList()))
-                    + ". To go on in each such case, add " + String.join(" and ", options) + " to the scan.");
+                    + "." + advice));
         }
         return files;
     }

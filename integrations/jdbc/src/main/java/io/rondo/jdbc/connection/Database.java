@@ -3,6 +3,7 @@ package io.rondo.jdbc.connection;
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.recorded.Advice;
 import java.sql.Driver;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -106,7 +107,8 @@ public record Database(JdbcUrl url, Callable<String> password, Optional<String> 
 
     /** Leaves out the causes, which may quote the URL too. */
     private SQLException withoutUrl(SQLException e) {
-        SQLException hidden = new SQLException(url.hiddenIn(e.getMessage()), e.getSQLState(), e.getErrorCode());
+        SQLException hidden =
+                Advice.pass(e, new SQLException(url.hiddenIn(e.getMessage()), e.getSQLState(), e.getErrorCode()));
         if (Outage.isRefusedLogin(hidden)) {
             throw new ConnectorRefusal(hidden.getMessage(), hidden);
         }

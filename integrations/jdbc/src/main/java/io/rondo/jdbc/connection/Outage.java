@@ -1,6 +1,7 @@
 package io.rondo.jdbc.connection;
 
 import io.rondo.engine.executed.connector.Connectors;
+import io.rondo.engine.recorded.Advice;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.regex.Pattern;
@@ -40,11 +41,12 @@ public final class Outage {
         }
         Duration retryTime = database.limits().retryTime();
         if (Duration.ofNanos(System.nanoTime() - beginning).compareTo(retryTime) >= 0) {
-            throw new SQLException(
-                    "The database has been unavailable for " + retryTime.toSeconds() + " s (see Jdbc.retryFor): "
+            var advice = new Advice(" (see Jdbc.retryFor)", "");
+            throw advice.on(new SQLException(
+                    "The database has been unavailable for " + retryTime.toSeconds() + " s" + advice + ": "
                             + database.url().hiddenIn(failure.getMessage()),
                     failure.getSQLState(),
-                    failure.getErrorCode());
+                    failure.getErrorCode()));
         }
         if (pauses == QUIET_PAUSES) {
             Connectors.warn("Waiting up to " + retryTime.toSeconds() + " s for " + database.url() + ": "

@@ -2,6 +2,7 @@ package io.rondo.jdbc.postgres;
 
 import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.jdbc.connection.Database;
 import io.rondo.jdbc.connection.JdbcUrl;
 import io.rondo.jdbc.connection.Outage;
@@ -35,7 +36,10 @@ record Snapshot(JdbcUrl url, Slot slot, String id) implements Closeable {
         try {
             if (slot.isEmpty()) {
                 if (database.limits().connections() > 1) { // with one, a table is read by a single task
-                    warnOfNone(database, "The connections that Jdbc.maxConnections allows are in use.");
+                    warnOfNone(
+                            database,
+                            "The connections that " + new Advice("Jdbc.maxConnections", "--connections").inWarning()
+                                    + " allows are in use.");
                 }
                 return Optional.empty();
             }

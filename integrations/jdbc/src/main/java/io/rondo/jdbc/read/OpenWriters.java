@@ -2,6 +2,7 @@ package io.rondo.jdbc.read;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.executed.connector.Connectors;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.jdbc.connection.Database;
 import io.rondo.jdbc.connection.Outage;
 import java.time.Duration;
@@ -52,7 +53,8 @@ public record OpenWriters(
     public void requireEnd(Callable<List<String>> open) throws Exception {
         List<String> left = await(database.limits().writerWait(), open);
         if (!left.isEmpty()) {
-            throw refusal(String.join(", ", left), " A program can wait longer, with Jdbc.retryFor.");
+            var advice = new Advice(" A program can wait longer, with Jdbc.retryFor.", "");
+            throw advice.on(refusal(String.join(", ", left), advice.forProgram()));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.rondo.jdbc.write;
 
+import io.rondo.engine.recorded.Advice;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.Losses;
 import io.rondo.formats.row.RowType;
@@ -179,7 +180,8 @@ public final class ExactTimes {
         if (fraction.find() && fraction.group(1).length() > digits) {
             throw ExactValues.rounded(value, column);
         } else if (column.kind().equals("date") ? text.contains(":") : !keepsZone && Losses.hasZone(text)) {
-            throw ExactValues.unfit(value, column, "Parse it into a class of java.time");
+            var advice = new Advice("Parse it into a class of java.time", "Give its type and pattern with --type");
+            throw advice.on(ExactValues.unfit(value, column, advice.forProgram()));
         }
         return ExactValues.text(text);
     }

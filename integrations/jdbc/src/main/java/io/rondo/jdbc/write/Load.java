@@ -2,6 +2,7 @@ package io.rondo.jdbc.write;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.jdbc.connection.SessionZone;
 import io.rondo.jdbc.sql.SqlType;
 import java.sql.SQLException;
@@ -276,9 +277,9 @@ public final class Load {
     }
 
     private ConnectorRefusal skipped(String what) {
-        return new ConnectorRefusal(
-                "The table " + table() + " has " + what + ". Look at its triggers, rules, policies and"
-                        + " conflict clauses. If that is intended, write with WriteMode.allowingSkippedRows().");
+        var advice = new Advice(" If that is intended, write with WriteMode.allowingSkippedRows().", "");
+        return advice.on(new ConnectorRefusal("The table " + table() + " has " + what
+                + ". Look at its triggers, rules, policies and" + " conflict clauses." + advice));
     }
 
     /** How many of the new rows have an old one with which they meet a condition. */

@@ -70,7 +70,10 @@ public final class ExecutorRunner implements StageRunner {
                                 failed.where(),
                                 failed.attempt().toString(),
                                 executor(),
-                                ""),
+                                "",
+                                "",
+                                "",
+                                failed.advice()),
                         result.sharesObjects());
             }
             work.results().add(TaskResult.WIRE.encode(result));

@@ -6,8 +6,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -33,6 +36,14 @@ public final class Warnings {
             watch.add(message);
         }
         mild(message);
+    }
+
+    /** @param note adds to the failure that a warning of this thread may become */
+    public static void noteOnFailure(Consumer<Throwable> note) {
+        Watch watch = WATCH.get();
+        if (watch != null) {
+            watch.notes.add(note);
+        }
     }
 
     /** A warning that never fails a job, since it may be mistaken, or scripts have run well without it. */
@@ -117,6 +128,7 @@ public final class Warnings {
     public static final class Watch implements AutoCloseable {
         private final boolean fails;
         private final Watch outer;
+        private final Queue<Consumer<Throwable>> notes = new ConcurrentLinkedQueue<>();
 
         /** Guarded by this watch. */
         private final Set<String> given;
@@ -150,7 +162,9 @@ public final class Warnings {
             Set<String> all = new LinkedHashSet<>(given());
             all.addAll(others);
             if (fails && !all.isEmpty()) {
-                throw failure(String.join(" ", all));
+                RondoException failure = failure(String.join(" ", all));
+                notes.forEach(note -> note.accept(failure));
+                throw failure;
             }
         }
 

@@ -12,6 +12,7 @@ import io.rondo.engine.data.shuffle.EncodedKey;
 import io.rondo.engine.executed.io.RefusedDirectory;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.graph.StepTypes;
 import java.io.UncheckedIOException;
 import java.util.function.Supplier;
@@ -159,12 +160,9 @@ public final class CheckedEmitter<K, V> implements Emitter<K, V> {
     }
 
     private static RondoException notSerialisable(AttemptState attempt, String key, String value, Throwable e) {
-        return new RondoException(
-                ErrorKind.USER,
-                "not-serialisable",
-                "A record that was emitted cannot be written: its key is " + key + ", its value " + value + ". "
-                        + attempt.describe(e),
-                e);
+        String start = "A record that was emitted cannot be written: its key is " + key + ", its value " + value + ". ";
+        return new Advice(start + e.getClass().getName() + ": ", "")
+                .on(new RondoException(ErrorKind.USER, "not-serialisable", start + attempt.describe(e), e));
     }
 
     private static String kind(Object object) {

@@ -162,12 +162,14 @@ final class CsvBatches implements SliceBatches {
 
     private void requireOneRow(int row) throws IOException {
         if (check.isAmbiguous(row)) {
-            throw new BadValue("a quote is open at the end of the line, but the lines up to its end look like rows."
-                    + " If quotes are text in this file, use " + RowParser.NO_QUOTES
-                    + ". If the lines are one field, use " + RowParser.MULTILINE);
+            throw RowParser.NO_QUOTES.on(RowParser.MULTILINE.on(
+                    new BadValue("a quote is open at the end of the line, but the lines up to its end look like rows."
+                            + " If quotes are text in this file, use " + RowParser.NO_QUOTES
+                            + ". If the lines are one field, use " + RowParser.MULTILINE)));
         } else if (source.mayBeCutWithinRows()) {
-            throw new BadValue("a field has several lines, and the tasks that share a compressed file cannot tell where"
-                    + " such a field ends. Use " + RowParser.MULTILINE);
+            throw RowParser.MULTILINE.on(new BadValue(
+                    "a field has several lines, and the tasks that share a compressed file cannot tell where"
+                            + " such a field ends. Use " + RowParser.MULTILINE));
         }
     }
 

@@ -96,8 +96,7 @@ final class CsvCharset {
         }
         Optional<OtherCharset> other = other(bytes, start, end);
         return other.isPresent() || undefined || isDamagedUtf8(bytes, start, end)
-                ? new BadValue(other.orElseGet(() -> new OtherCharset(Optional.empty()))
-                        .refusal())
+                ? other.orElseGet(() -> new OtherCharset(Optional.empty())).refusal()
                 : null;
     }
 

@@ -1,5 +1,6 @@
 package io.rondo.formats.csv;
 
+import io.rondo.engine.recorded.Advice;
 import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.Locale;
@@ -99,7 +100,8 @@ enum CsvOption {
      * @param call a method of {@link CsvOptions} with its arguments
      * @param setting the same in {@code rondo.csv}
      */
-    static String advice(String call, String setting) {
-        return "CsvOptions." + call + " or -D rondo.csv=" + setting;
+    static Advice advice(String call, String setting) {
+        String option = "-D rondo.csv=" + setting;
+        return new Advice("CsvOptions." + call + " or " + option, option);
     }
 }

@@ -1,5 +1,6 @@
 package io.rondo.formats.csv;
 
+import io.rondo.engine.recorded.Advice;
 import io.rondo.formats.csv.CsvHead.Row;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
@@ -249,9 +250,10 @@ final class HeaderSearch {
 
     private BadValue rowsAbove(int at) {
         long lines = head.linesBefore(at);
-        return new BadValue("line " + (lines + 1) + " is the first to name the columns of " + type
+        Advice advice = CsvOption.advice("withSkippedLines(" + lines + ")", "skip=" + lines);
+        return advice.on(new BadValue("line " + (lines + 1) + " is the first to name the columns of " + type
                 + ", but the lines above it look like rows. If they are none, skip them with "
-                + CsvOption.advice("withSkippedLines(" + lines + ")", "skip=" + lines));
+                + advice));
     }
 
     /** The number of fields that directories give. */
@@ -269,16 +271,20 @@ final class HeaderSearch {
         } catch (BadValue e) {
             List<String> names = names(row);
             List<String> numbered = ColumnNames.numbered(names);
-            throw new BadValue(inHeader(row)
-                    + e.getMessage()
-                    + IntStream.range(0, names.size())
+            String problem = inHeader(row) + e.getMessage();
+            throw Advice.pass(
+                    e,
+                    IntStream.range(0, names.size())
                             .filter(i -> !names.get(i).isBlank()
                                     && !names.get(i).equals(numbered.get(i))
                                     && type.fieldOf(names.get(i)) >= 0)
-                            .mapToObj(i -> ". To tell them apart, add a component with @Column("
-                                    + CsvSetting.literal(numbered.get(i), '"') + ")")
+                            .mapToObj(i -> new Advice(
+                                    "To tell them apart, add a component with @Column("
+                                            + CsvSetting.literal(numbered.get(i), '"') + ")",
+                                    "Rename one of them"))
                             .findFirst()
-                            .orElse(""));
+                            .map(advice -> advice.on(new BadValue(problem + ". " + advice)))
+                            .orElseGet(() -> new BadValue(problem)));
         }
     }
 
@@ -291,35 +297,47 @@ final class HeaderSearch {
             CsvTable other =
                     new HeaderSearch(head, options, type, syntaxes.get(0).withEachDelimiter()).search();
             if (other != null) {
-                return new BadValue(
+                var advice =
+                        new Advice("CsvOptions." + other.syntax().delimiterCall(), "-D rondo.csv=delimiter=CHARACTER");
+                return advice.on(new BadValue(
                         "its columns are separated by " + other.syntax().delimiters() + ", and not by "
-                                + syntaxes.get(0).delimiters() + ". Use CsvOptions."
-                                + other.syntax().delimiterCall() + ", or give no delimiter");
+                                + syntaxes.get(0).delimiters() + ". Use " + advice + ", or give no delimiter"));
             }
         }
-        String problem;
+        BadValue problem;
         try {
             var unused = header(closest);
-            problem = inHeader(closest) + "no column matches a component of " + type;
+            problem = new BadValue(inHeader(closest) + "no column matches a component of " + type);
         } catch (BadValue e) {
-            problem = e.getMessage();
+            problem = e;
         }
         if (closest.fault() == RowParser.Fault.TOO_MANY_FIELDS) {
-            problem = inHeader(closest) + "there are more than " + RowParser.MAX_FIELDS
-                    + " fields. Check the file's line ends";
+            return new BadValue(inHeader(closest) + "there are more than " + RowParser.MAX_FIELDS
+                    + " fields. Check the file's line ends");
         } else if (closest.fault() != null) {
-            problem += ". The quotes of that line are wrong. If they are text, use " + RowParser.NO_QUOTES;
+            return longer(problem, "The quotes of that line are wrong. If they are text, use ", RowParser.NO_QUOTES);
         } else if (closestMatches == 0) {
-            problem +=
-                    ". If that is not the header, CsvOptions has withoutHeader(), withDelimiter(), withSkippedLines()"
-                            + " and withCharset(), and -D rondo.csv takes header=false, delimiter=, skip= and charset=";
+            String options = "-D rondo.csv takes header=false, delimiter=, skip= and charset=";
+            return longer(
+                    problem,
+                    "If that is not the header, ",
+                    new Advice(
+                            "CsvOptions has withoutHeader(), withDelimiter(), withSkippedLines() and withCharset(), and "
+                                    + options,
+                            options));
         } else if (String.join("", closest.values()).chars().anyMatch(each -> each > 127)
                 && !head.charsetName().equals("UTF-8")) {
-            problem += ". The names were read as " + head.charsetName() + "; for another character set, use "
-                    + CsvOption.advice(
+            return longer(
+                    problem,
+                    "The names were read as " + head.charsetName() + "; for another character set, use ",
+                    CsvOption.advice(
                             "withCharset()",
-                            "charset=" + head.otherCharset(closest.next()).orElse("NAME"));
+                            "charset=" + head.otherCharset(closest.next()).orElse("NAME")));
         }
-        return new BadValue(problem);
+        return problem;
+    }
+
+    private static BadValue longer(BadValue problem, String start, Advice end) {
+        return end.on(Advice.pass(problem, new BadValue(problem.getMessage() + ". " + start + end)));
     }
 }

@@ -1,5 +1,6 @@
 package io.rondo.formats.csv;
 
+import io.rondo.engine.recorded.Advice;
 import io.rondo.formats.csv.CsvHead.Row;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
@@ -34,9 +35,11 @@ final class HeaderlessTable {
                     bestFit = fit;
                     best = new CsvTable(syntax, header, null, head.start());
                 } else if (fit == 1 && best.syntax().delimiter() == ',' && hasDecimalComma(rows, header)) {
-                    throw new BadValue("its rows fit " + type + " with commas, and also with " + syntax.delimiters()
-                            + " and decimal commas. Name the delimiter with "
-                            + CsvOption.advice("withDelimiter()", "delimiter=CHARACTER"));
+                    Advice advice = CsvOption.advice("withDelimiter()", "delimiter=CHARACTER");
+                    throw advice.on(
+                            new BadValue("its rows fit " + type + " with commas, and also with " + syntax.delimiters()
+                                    + " and decimal commas. Name the delimiter with "
+                                    + advice));
                 }
             }
         }

@@ -2,6 +2,7 @@ package io.rondo.formats.csv;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.formats.csv.CsvHead.Row;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.NumberStyle;
@@ -46,11 +47,12 @@ final class LaterMark implements OpenMark {
     public Object parse(ScalarType type, String text) {
         Object value = type.parse(text, MarkEvidence.hasMark(text) ? shown() : dialect.numbers());
         if (shown == NumberStyle.USUAL && evidence.isNewComma(text)) {
+            Advice advice = CsvOption.advice("withDecimalMark(',')", "decimal=,");
             String problem =
                     text + " has a decimal comma, but the start of the file does not show that mark, so a point"
                             + " in other rows may group digits. Give the decimal mark with "
-                            + CsvOption.advice("withDecimalMark(',')", "decimal=,");
-            throw evidence.mayBeTypo(text) ? new BadValue(problem) : BadValue.ambiguous(problem);
+                            + advice;
+            throw advice.on(evidence.mayBeTypo(text) ? new BadValue(problem) : BadValue.ambiguous(problem));
         }
         return value;
     }

@@ -1,5 +1,7 @@
 package io.rondo.formats.csv;
 
+import io.rondo.engine.recorded.Advice;
+import io.rondo.formats.row.BadValue;
 import io.rondo.plan.bytes.Utf8;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
@@ -116,13 +118,13 @@ record OtherCharset(Optional<String> name) {
                 .map(known -> Charset.forName(known).name())));
     }
 
-    /** A clause that says what to do. */
-    String refusal() {
+    BadValue refusal() {
         String example = name.orElse("NAME");
-        return "the text is neither UTF-8 nor Windows-1252"
+        Advice advice = CsvOption.advice("withCharset(Charset.forName(\"" + example + "\"))", "charset=" + example);
+        return advice.on(new BadValue("the text is neither UTF-8 nor Windows-1252"
                 + name.map(known -> ", and seems to be " + known).orElse("")
                 + ". Name the file's character set, as in "
-                + CsvOption.advice("withCharset(Charset.forName(\"" + example + "\"))", "charset=" + example)
-                + (name.isEmpty() ? ". If it is a Western text after all, name windows-1252" : "");
+                + advice
+                + (name.isEmpty() ? ". If it is a Western text after all, name windows-1252" : "")));
     }
 }

@@ -1,10 +1,12 @@
 package io.rondo.formats.csv;
 
+import io.rondo.engine.recorded.Advice;
 import io.rondo.formats.csv.CsvDialect.Habit;
 import io.rondo.formats.row.BadValue;
 import io.rondo.plan.bytes.ByteScan;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Judges the rows that a scanner has found: which are skipped, which have a wrong shape, and which are in doubt. */
@@ -105,9 +107,11 @@ final class RowCheck {
         } else if (fields == header.width() || (fields < header.width() ? mayBeShort(row) : mayBeLong(row))) {
             return null;
         }
-        return new BadValue("the row has " + fields + (fields == 1 ? " field" : " fields") + ", and "
-                + (dialect.options().header() ? "the header" : "the record") + " has " + header.width()
-                + advice(row, first));
+        return advised(
+                "the row has " + fields + (fields == 1 ? " field" : " fields") + ", and "
+                        + (dialect.options().header() ? "the header" : "the record") + " has " + header.width(),
+                row,
+                first);
     }
 
     /** The header may have delimiters at its end that rows lack. But a row that ends with one may have lost another. */
@@ -127,43 +131,58 @@ final class RowCheck {
                         && (scanner.fields(row) == dialect.usualWidth() || dialect.has(Habit.FILLS_LAST_COLUMN)));
     }
 
-    private String advice(int row, boolean first) {
+    private BadValue advised(String problem, int row, boolean first) {
         byte[] bytes = text.bytes();
         int start = scanner.start(row);
         int end = scanner.end(row);
         if (bytes[start] == '#') {
-            return ". If it is a comment, use " + CsvOption.advice("withComments('#')", "comment=#");
+            return use(problem + ". If it is a comment", CsvOption.advice("withComments('#')", "comment=#"));
         } else if (scanner.hasSeveralLines(row) && !dialect.has(Habit.QUOTES) && !dialect.has(Habit.LONG_ROWS)) {
-            return ". Its quotes span several lines. If quotes are text in this file, use " + RowParser.NO_QUOTES;
+            return use(
+                    problem + ". Its quotes span several lines. If quotes are text in this file", RowParser.NO_QUOTES);
         } else if (scanner.fields(row) < header.width()) {
-            return (first ? "" : footerAdvice(start)) + ". To read the missing fields as nulls, use "
-                    + CsvOption.advice("withShortRows()", "short-rows");
+            Optional<Advice> footer = first ? Optional.empty() : footerAdvice(start);
+            BadValue shortRow = use(
+                    problem
+                            + footer.map(advice -> ". If the file ends with a footer from here on, use " + advice)
+                                    .orElse("")
+                            + ". To read the missing fields as nulls",
+                    CsvOption.advice("withShortRows()", "short-rows"));
+            return footer.map(advice -> advice.on(shortRow)).orElse(shortRow);
         }
         String line = charset.decode(bytes, start, end);
         BadValue foreign = charset.isUtf8(bytes, start, end) ? null : charset.problem(bytes, start, end);
         if (foreign != null) { // a character of two bytes may end with the delimiter
-            return "; " + foreign.getMessage();
+            return Advice.pass(foreign, new BadValue(problem + "; " + foreign.getMessage()));
         } else if (line.contains("\r")) {
-            return ". It holds a CR alone, which ends a line only in a file whose first line ends so";
+            return new BadValue(
+                    problem + ". It holds a CR alone, which ends a line only in a file whose first line ends so");
         } else if (line.contains("\\") && !syntax.escapes()) {
-            return ". If backslashes escape, use " + CsvOption.advice("withBackslashEscapes()", "backslash-escapes");
+            return use(problem + ". If backslashes escape", RowParser.BACKSLASHES);
         } else if (line.contains(syntax.delimiter() + " \"") && !syntax.trims()) {
-            return ". If spaces precede quotes, use " + CsvOption.advice("withTrimming(true)", "trim");
+            return use(problem + ". If spaces precede quotes", CsvOption.advice("withTrimming(true)", "trim"));
         } else if (line.startsWith("'") || line.contains(syntax.delimiter() + "'")) {
-            return ". If fields stand in single quotes, use " + CsvOption.advice("withQuote('\\'')", "quote=single");
+            return use(
+                    problem + ". If fields stand in single quotes",
+                    CsvOption.advice("withQuote('\\'')", "quote=single"));
         } else if (header.width() == 1 && header.isNumber(0) && syntax.delimiter() == ',') {
-            return ". If that is a decimal comma, use " + CsvOption.advice("withDecimalMark(',')", "decimal=,");
+            return use(problem + ". If that is a decimal comma", CsvOption.advice("withDecimalMark(',')", "decimal=,"));
         } else if (dialect.has(Habit.LONG_ROWS) && dialect.options().header()) {
-            return ". Most rows are that long. To ignore their last fields, use "
-                    + CsvOption.advice("withLongRows()", "long-rows")
-                    + ". If the header lacks a name for the first field, as R writes it, add the component "
-                    + ColumnNames.OF_ROW_NAMES;
+            Advice advice = CsvOption.advice("withLongRows()", "long-rows");
+            return advice.on(
+                    new BadValue(problem + ". Most rows are that long. To ignore their last fields, use " + advice
+                            + ". If the header lacks a name for the first field, as R writes it, add the component "
+                            + ColumnNames.OF_ROW_NAMES));
         }
-        return "";
+        return new BadValue(problem);
+    }
+
+    private static BadValue use(String condition, Advice advice) {
+        return advice.on(new BadValue(condition + ", use " + advice));
     }
 
     /** Empty unless only a few narrow lines are left of the file. */
-    private String footerAdvice(int start) {
+    private Optional<Advice> footerAdvice(int start) {
         int lines = 0;
         for (int at = start; at < text.end(); at = text.nextLine(at)) {
             String line = charset.decode(text.bytes(), at, text.nextLine(at));
@@ -171,12 +190,11 @@ final class RowCheck {
             long fields =
                     1 + line.chars().filter(each -> each == syntax.delimiter()).count();
             if (!text.exhausted() || lines > MAX_FOOTER_LINES || !mayBeFooter(fields, header.width())) {
-                return "";
+                return Optional.empty();
             }
         }
         lines += dialect.options().footerLines();
-        return ". If the file ends with a footer from here on, use "
-                + CsvOption.advice("withFooterLines(" + lines + ")", "footer=" + lines);
+        return Optional.of(CsvOption.advice("withFooterLines(" + lines + ")", "footer=" + lines));
     }
 
     static boolean mayBeFooter(long fields, int width) {

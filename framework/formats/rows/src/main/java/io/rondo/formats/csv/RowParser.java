@@ -1,5 +1,6 @@
 package io.rondo.formats.csv;
 
+import io.rondo.engine.recorded.Advice;
 import io.rondo.formats.row.BadValue;
 import io.rondo.plan.bytes.ByteScan;
 import java.io.IOException;
@@ -23,8 +24,9 @@ final class RowParser {
     /** Each field takes memory, so a file without line ends would fill the heap before its row is too long. */
     static final int MAX_FIELDS = 1_000_000;
 
-    static final String MULTILINE = CsvOption.advice("withMultiline()", "multiline");
-    static final String NO_QUOTES = CsvOption.advice("withoutQuotes()", "quote=none");
+    static final Advice MULTILINE = CsvOption.advice("withMultiline()", "multiline");
+    static final Advice BACKSLASHES = CsvOption.advice("withBackslashEscapes()", "backslash-escapes");
+    static final Advice NO_QUOTES = CsvOption.advice("withoutQuotes()", "quote=none");
 
     /** What can be wrong with the quotes or the width of a row. */
     enum Fault {
@@ -190,32 +192,34 @@ final class RowParser {
 
     /** Words the fault. */
     BadValue problem() {
+        return MULTILINE.on(NO_QUOTES.on(BACKSLASHES.on(new BadValue(wordsOfFault()))));
+    }
+
+    private String wordsOfFault() {
         String asText =
                 (openAfterBackslash ? "The quote stays open after a backslash. " + backslashAdvice() + ". " : "")
                         + "If quotes are text in this file, use " + NO_QUOTES;
         if (syntax.quote() == CsvSyntax.NONE && fault != Fault.TOO_MANY_FIELDS) {
-            return new BadValue(
-                    fault == Fault.OPEN_AT_END_OF_FILE
-                            ? "a backslash escapes the end of the file"
-                            : "backslashes join too many lines. To allow any number, use " + MULTILINE);
+            return fault == Fault.OPEN_AT_END_OF_FILE
+                    ? "a backslash escapes the end of the file"
+                    : "backslashes join too many lines. To allow any number, use " + MULTILINE;
         }
-        return new BadValue(
-                switch (fault) {
-                    case OPEN_AT_END_OF_FILE -> "a quote is open until the end of the file. " + asText;
-                    case OPEN_FOR_TOO_LONG ->
-                        "a quote is open for more than " + MAX_LINES + " lines or " + (MAX_SPAN >> 10) + " KiB. "
-                                + asText + ". If a field is that long, use " + MULTILINE;
-                    case TOO_MANY_FIELDS -> "it has more than " + MAX_FIELDS + " fields. Check the file's line ends";
-                    case TEXT_AFTER_QUOTE -> wrongQuotes() + asText;
-                    case BACKSLASH_BEFORE_QUOTE -> wrongQuotes() + backslashAdvice();
-                });
+        return switch (fault) {
+            case OPEN_AT_END_OF_FILE -> "a quote is open until the end of the file. " + asText;
+            case OPEN_FOR_TOO_LONG ->
+                "a quote is open for more than " + MAX_LINES + " lines or " + (MAX_SPAN >> 10) + " KiB. " + asText
+                        + ". If a field is that long, use " + MULTILINE;
+            case TOO_MANY_FIELDS -> "it has more than " + MAX_FIELDS + " fields. Check the file's line ends";
+            case TEXT_AFTER_QUOTE -> wrongQuotes() + asText;
+            case BACKSLASH_BEFORE_QUOTE -> wrongQuotes() + backslashAdvice();
+        };
     }
 
     private String backslashAdvice() {
         return (syntax.escapes()
                         ? "If backslashes are text in this file, leave out "
                         : "If a backslash escapes quotes, as Spark writes them, use ")
-                + CsvOption.advice("withBackslashEscapes()", "backslash-escapes");
+                + BACKSLASHES;
     }
 
     private String wrongQuotes() {

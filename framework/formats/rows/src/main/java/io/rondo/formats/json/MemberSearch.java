@@ -3,6 +3,7 @@ package io.rondo.formats.json;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
@@ -66,7 +67,7 @@ final class MemberSearch {
             }
         }
         if (!matched && !seen.isEmpty()) {
-            throw new BadValue(problem());
+            throw problem();
         }
     }
 
@@ -138,20 +139,27 @@ final class MemberSearch {
         return "0".equals(first);
     }
 
-    private String problem() {
+    private BadValue problem() {
         if (byColumn) {
-            return "it has an object for each column, and not for each row. In pandas, write it with"
-                    + " orient=\"records\"";
+            return new BadValue("it has an object for each column, and not for each row. In pandas, write it with"
+                    + " orient=\"records\"");
         }
-        String problem = "there is no column " + type.fields().get(0).name()
-                + (type.fields().size() > 1 ? ", nor any other," : "") + " for " + type + " among " + seen + ". ";
+        Advice advice = advice();
+        return advice.on(new BadValue("there is no column "
+                + type.fields().get(0).name() + (type.fields().size() > 1 ? ", nor any other," : "") + " for " + type
+                + " among " + seen + ". " + advice));
+    }
+
+    private Advice advice() {
         if (below == null) {
-            return problem + "Rename the components, or annotate them with @Column";
+            return new Advice("Rename the components, or annotate them with @Column", RowType.OTHER_COLUMNS);
         }
         List<String> path = new ArrayList<>(members);
         path.addAll(below);
-        return problem + "To read the objects below " + String.join(".", path) + ", use Json.rows(path, "
-                + type.javaClass().getSimpleName() + ".class, "
-                + path.stream().map(name -> '"' + name + '"').collect(Collectors.joining(", ")) + ")";
+        return new Advice(
+                "To read the objects below " + String.join(".", path) + ", use Json.rows(path, "
+                        + type.javaClass().getSimpleName() + ".class, "
+                        + path.stream().map(name -> '"' + name + '"').collect(Collectors.joining(", ")) + ")",
+                "Its rows lie below " + String.join(".", path) + ", so copy this file apart");
     }
 }

@@ -81,8 +81,9 @@ class CsvColumns extends GuessedSample<List<String>> {
         }
         first = first == null ? current : first;
         if (otherOptions.isEmpty() && !essential(current).equals(essential(first))) {
-            otherOptions = Optional.of("The file " + currentUri + " needs other options than the first: "
-                    + (current.options().isEmpty() ? "none" : current.options()) + ". Read it as an input of its own.");
+            String needed = current.options().isEmpty() ? ": none" : request.lossless() ? "" : ": " + current.options();
+            otherOptions = Optional.of("The file " + currentUri + " needs other options than the first" + needed
+                    + ". Read it as an input of its own.");
         }
         files++;
         List<String> header =

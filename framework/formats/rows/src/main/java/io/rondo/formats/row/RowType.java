@@ -4,6 +4,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.engine.data.bytecode.GeneratedClass;
 import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.recorded.Advice;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -23,6 +24,9 @@ import java.util.stream.IntStream;
  * {@link ScalarType#convert} and calls {@link #create}; a writer calls {@link #get}. Safe for several threads.
  */
 public final class RowType<R> implements ColumnType {
+    /** What the user of a command can do about a file that lacks a column. */
+    public static final String OTHER_COLUMNS = "Copy files with other columns apart";
+
     private static final int LISTED_COLUMNS = 40;
 
     /** Each task asks again, and new method handles would have to be compiled again too. */
@@ -263,13 +267,15 @@ public final class RowType<R> implements ColumnType {
         }
         for (int i = 0; i < positions.length; i++) {
             if (positions[i] < 0 && !fields.get(i).optional() && !defaults.containsKey(i)) {
-                throw new BadValue("there is no column " + fields.get(i).name() + " for " + this + " among "
-                        + columns.stream()
-                                .limit(LISTED_COLUMNS)
-                                .map(BadValue::quoted)
-                                .collect(Collectors.joining(", "))
-                        + (columns.size() > LISTED_COLUMNS ? " and more" : "")
-                        + ". Rename the component, or annotate it with @Column");
+                var advice = new Advice("Rename the component, or annotate it with @Column", OTHER_COLUMNS);
+                throw advice.on(
+                        new BadValue("there is no column " + fields.get(i).name() + " for " + this + " among "
+                                + columns.stream()
+                                        .limit(LISTED_COLUMNS)
+                                        .map(BadValue::quoted)
+                                        .collect(Collectors.joining(", "))
+                                + (columns.size() > LISTED_COLUMNS ? " and more" : "")
+                                + ". " + advice));
             }
         }
         return positions;

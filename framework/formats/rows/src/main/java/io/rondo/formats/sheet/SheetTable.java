@@ -42,8 +42,11 @@ record SheetTable(Area area, GridHeader header, Optional<Table> declared) {
         if (found.size() > 1 && !Area.isPattern(reference)) {
             throw Area.unnamed(found.stream().map(table -> table.area.sheet()).toList());
         } else if (found.isEmpty() && !others.isEmpty()) {
-            throw new BadValue("none of the sheets " + others.keySet() + " has the columns of " + type
-                    + ". For example, " + others.values().iterator().next().getMessage());
+            BadValue example = others.values().iterator().next();
+            throw new BadValue(
+                    "none of the sheets " + others.keySet() + " has the columns of " + type + ". For example, "
+                            + example.getMessage(),
+                    example);
         } else if (!others.isEmpty()) {
             notes.accept(Note.warning(
                     "the sheets " + others.keySet() + " lack the columns of " + type + ", and are left out"));

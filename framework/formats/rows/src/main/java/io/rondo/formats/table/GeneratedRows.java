@@ -17,7 +17,7 @@ import java.util.Map;
 
 /**
  * Gives each schema the record that an author would have written for it, so that readers, writers and operators need not
- * know of schemas. Its public methods are for those classes alone.
+ * know of schemas. Its public methods are no part of the API.
  */
 public final class GeneratedRows {
     /** By their names, which are the same in all processes. Each task asks again, and should find compiled code. */
@@ -36,6 +36,11 @@ public final class GeneratedRows {
             CLASSES.put(name, new SoftReference<>(type));
         }
         return (Class<Row>) type;
+    }
+
+    /** The name of a sink may end with that of its rows' class, which means nothing to a person if it is generated. */
+    public static String withoutClassNames(String message) {
+        return message.replaceAll(" \\(" + Row.class.getSimpleName() + "_\\w+\\)", "");
     }
 
     private static Class<?> define(String name, Schema schema) {

@@ -310,6 +310,7 @@ public final class ClientProtocol {
      * @param user the user who killed the job; null or empty if it was not killed
      * @param first the message of the task's first failed attempt, which may have caused the later ones; null or empty
      *     unless it differs
+     * @param advice for parts of the message that advise the author of a program, the words for the user of a command
      */
     public record Failure(
             String kind,
@@ -320,7 +321,22 @@ public final class ClientProtocol {
             String worker,
             String log,
             String user,
-            String first) {
+            String first,
+            Map<String, String> advice) {
+        /** A failure without advice. */
+        public Failure(
+                String kind,
+                String code,
+                String message,
+                String where,
+                String attempt,
+                String worker,
+                String log,
+                String user,
+                String first) {
+            this(kind, code, message, where, attempt, worker, log, user, first, Map.of());
+        }
+
         /** A failure that no other has preceded. */
         public Failure(
                 String kind,

@@ -200,9 +200,24 @@ public final class WorkerProtocol {
          */
         record OutputDone(AttemptId attempt, String receipt) implements Report {}
 
-        /** {@code where} names input file and record offset; {@code log} is the end of the attempt's log. */
-        record Failed(AttemptId attempt, ErrorKind kind, String code, String message, String where, String log)
-                implements Report {}
+        /**
+         * @param where names input file and record offset
+         * @param log the end of the attempt's log
+         * @param advice as in {@link ClientProtocol.Failure}
+         */
+        record Failed(
+                AttemptId attempt,
+                ErrorKind kind,
+                String code,
+                String message,
+                String where,
+                String log,
+                Map<String, String> advice)
+                implements Report {
+            public Failed(AttemptId attempt, ErrorKind kind, String code, String message, String where, String log) {
+                this(attempt, kind, code, message, where, log, Map.of());
+            }
+        }
 
         /**
          * A reduce could not fetch the output of a map.

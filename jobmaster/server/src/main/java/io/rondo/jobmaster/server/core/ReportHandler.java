@@ -291,7 +291,8 @@ final class ReportHandler {
                 worker,
                 failed.log(),
                 "",
-                first.equals(message) ? "" : first);
+                first.equals(message) ? "" : first,
+                failed.advice());
     }
 
     private void abort(Job job, Failure failure) {

@@ -2,6 +2,7 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.text.Excerpt;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
+import java.util.Map;
 
 /** Shortens texts from outside to what an entry of the journal can hold. Null becomes empty. */
 final class TextLimits {
@@ -12,6 +13,7 @@ final class TextLimits {
     private static final int MAX_PLACE = 1_000;
     private static final int MAX_FIRST = 800;
     private static final int MAX_LOG = 8_000;
+    private static final int CHARS_OF_ENTRY = 4;
 
     private TextLimits() {}
 
@@ -19,9 +21,13 @@ final class TextLimits {
         return beginning(text, LONGEST);
     }
 
-    /** The result has less than 40,000 bytes. */
+    /** The result has less than 40,000 bytes. Advice takes its room from the log. */
     static Failure shortened(Failure failure) {
         String log = failure.log() == null ? "" : failure.log();
+        int advised = failure.advice().entrySet().stream()
+                .mapToInt(words -> words.getKey().length() + words.getValue().length() + CHARS_OF_ENTRY)
+                .sum();
+        boolean fits = advised <= LONGEST;
         return new Failure(
                 failure.kind(),
                 beginning(failure.code(), MAX_CODE),
@@ -29,9 +35,10 @@ final class TextLimits {
                 beginning(failure.where(), MAX_PLACE),
                 failure.attempt(),
                 failure.worker(),
-                Excerpt.end(log, MAX_LOG),
+                Excerpt.end(log, MAX_LOG - (fits ? advised : 0)),
                 beginning(failure.user(), MAX_CODE),
-                beginning(failure.first(), MAX_FIRST));
+                beginning(failure.first(), MAX_FIRST),
+                fits ? failure.advice() : Map.of());
     }
 
     private static String beginning(String text, int most) {
