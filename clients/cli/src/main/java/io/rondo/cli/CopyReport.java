@@ -8,6 +8,7 @@ import io.rondo.cli.copy.CopyArguments;
 import io.rondo.cli.copy.Transfer;
 import io.rondo.client.engine.IdleRuns;
 import io.rondo.command.Printout;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.formats.table.Table;
 import io.rondo.jobmaster.client.FailureText;
@@ -30,7 +31,9 @@ record CopyReport(List<Transfer> transfers) {
             return FailureText.of(end);
         }
         return CopyAdvice.reworded(FailureText.of(end), failure.advice())
-                + (OF_VALUES.contains(failure.code()) ? "\n" + CopyAdvice.forValues(given) : "");
+                + (failure.advice().containsKey(Advice.ON_TYPES.forProgram()) && OF_VALUES.contains(failure.code())
+                        ? "\n" + CopyAdvice.forValues(given)
+                        : "");
     }
 
     Printout ofDryRun() {

@@ -1,6 +1,7 @@
 package io.rondo.tests.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +13,8 @@ import io.rondo.cli.copy.Survey;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.tests.jdbc.Databases.Kind;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -232,6 +235,9 @@ class CopyIntoTargetTest extends CopyCommands {
             assertNoJava(load(2, "other,table\n1,2\n", into + " --append"));
         }
         assertNoJava(load(2, "id,n\n1,2\n", "@one.csv --append"));
+        assertNoJava(load(2, "id,n\n1,2\n", lake + " --as wide --type n=BigDecimal(50,2)"));
+        load(0, "id,n\n1,2\n", "@daily --incremental @position");
+        assertAdvises("or -D rondo.changed-files=read,", load(2, "id,n\n1,23\n", "@daily --incremental @position"));
         assertNoJava(load(2, "id,n\n" + "1,2\n".repeat(30) + "1,2,3\n1,2\n", "@long"));
     }
 
@@ -251,6 +257,36 @@ class CopyIntoTargetTest extends CopyCommands {
                         1,
                         "seen\n2024-03-05 10:00 CET\n",
                         databases.url(Kind.POSTGRES) + " --as walls --append --type seen=String"));
+    }
+
+    @Test
+    void adviceOnTypesComesOnlyForABadValue() throws Exception {
+        String rows = "id,n\n" + "1,2\n".repeat(3000);
+        String postgres = databases.url(Kind.POSTGRES) + " --append --as ";
+        String lake = "iceberg:jdbc:sqlite:@lake.db --warehouse @lake --to-schema s";
+        sql(
+                Kind.POSTGRES,
+                "CREATE TABLE narrow (id int, n varchar(1)); CREATE TABLE hosts (id int, n inet); CREATE TABLE keyed (id int PRIMARY KEY, n int)");
+        assertTrue(advisesOnTypes(2, rows + "1,x\n", "@out --sample 1"));
+        assertTrue(advisesOnTypes(1, "id,n\n1,123.5\n", "@out --type n=BigDecimal(3,1)"));
+        assertTrue(advisesOnTypes(1, "id,n\n1,long\n", postgres + "narrow"));
+        assertTrue(advisesOnTypes(1, "id,n\n1,none\n", postgres + "hosts"));
+        load(0, "id,n\n1,2.5\n", lake + " --type n=BigDecimal(2,1)");
+        assertTrue(advisesOnTypes(1, "id,n\n1,123.5\n", lake + " --replace-rows --type n=BigDecimal"));
+        assertFalse(advisesOnTypes(2, rows + "1\n", "@out --sample 1"));
+        assertFalse(advisesOnTypes(1, rows, postgres + "keyed"));
+    }
+
+    private boolean advisesOnTypes(int exit, String csv, String words) throws Exception {
+        var printed = new ByteArrayOutputStream();
+        PrintStream errors = System.err;
+        System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            load(exit, csv, words);
+        } finally {
+            System.setErr(errors);
+        }
+        return printed.toString(StandardCharsets.UTF_8).contains("If a value does not fit its column's type");
     }
 
     private static void assertAdvises(String words, JsonNode refusal) {

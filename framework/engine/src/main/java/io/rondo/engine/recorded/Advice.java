@@ -11,6 +11,17 @@ import java.util.stream.Stream;
  * {@code rondo copy}. The place that throws has the first in its message, and adds the advice to its exception.
  */
 public record Advice(String forProgram, String forCommand) {
+    /** What the user of a command can do about a target's type that is too narrow and cannot be altered. */
+    public static final String REWRITE =
+            "copy the target to a new one with --type COLUMN=TYPE, and go on with that one";
+
+    /** What that user can do about a column whose type is not the target's. */
+    public static final String AS_IN_TARGET =
+            "Give the target's type with --type COLUMN=TYPE. If that type is too narrow, " + REWRITE;
+
+    /** Marks the refusal of a value. It has no words, since those of a command depend on its options. */
+    public static final Advice ON_TYPES = new Advice("", "");
+
     /** Advice is a suppressed exception, so that an error of any class can have it. */
     private static final class Carrier extends Exception {
         private static final long serialVersionUID = 1L;

@@ -4,6 +4,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.engine.executed.io.PartitionedWriter;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.engine.recorded.reject.RowText;
 import io.rondo.formats.row.BadValue;
@@ -128,8 +129,8 @@ class AttemptWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judge {
 
     final Exception failed(Exception cause, Object row) {
         failure = cause instanceof BadValue
-                ? new IllegalPlan("A row cannot be written: " + cause.getMessage() + "."
-                        + (row == null ? "" : RowText.line(RowText.of(row))))
+                ? Advice.ON_TYPES.on(new IllegalPlan("A row cannot be written: " + cause.getMessage() + "."
+                        + (row == null ? "" : RowText.line(RowText.of(row)))))
                 : worded.apply(cause);
         return failure;
     }

@@ -1,6 +1,7 @@
 package io.rondo.iceberg.write;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.formats.parquet.write.FileField;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
@@ -65,8 +66,9 @@ record ColumnMapping(FileField field, UnaryOperator<Object> value, List<ColumnMa
     }
 
     private static IllegalPlan unfit(RowType<?> row, BadValue problem) {
-        return new IllegalPlan("The record " + row.javaClass().getSimpleName() + " does not fit the table: "
-                + problem.getMessage() + ".");
+        var subject = new Advice("The record " + row.javaClass().getSimpleName(), "The source");
+        return subject.on(Advice.pass(
+                problem, new IllegalPlan(subject + " does not fit the table: " + problem.getMessage() + ".")));
     }
 
     /** The columns of which a record that fits gives no value, or not all members. */
@@ -126,11 +128,15 @@ record ColumnMapping(FileField field, UnaryOperator<Object> value, List<ColumnMa
     }
 
     private static BadValue mismatch(ColumnType from, NestedField to) {
-        String advice = StoredScalars.of(to.type())
-                .map(stored -> "Declare it as " + stored.javaClass().getSimpleName()
-                        + ", or let the table follow with mirroring()")
-                .orElse("Change the record or the table");
-        return new BadValue("the table has " + to.type() + ", and the record has " + from + ". " + advice);
+        String start = "the table has " + to.type() + ", and ";
+        String record = "the record has " + from + ". ";
+        return StoredScalars.of(to.type())
+                .map(stored -> new Advice(
+                        record + "Declare it as " + stored.javaClass().getSimpleName()
+                                + ", or let the table follow with mirroring()",
+                        "the source has " + from + ". " + Advice.AS_IN_TARGET))
+                .map(advice -> advice.on(new BadValue(start + advice)))
+                .orElseGet(() -> new BadValue(start + record + "Change the record or the table"));
     }
 
     private static ScalarType stored(NestedField column) {
@@ -246,8 +252,10 @@ record ColumnMapping(FileField field, UnaryOperator<Object> value, List<ColumnMa
     /** Even a null is written, since a reader would fill an absent column with its initial default. */
     private static ColumnMapping byDefault(NestedField column) {
         if (column.isRequired() && column.writeDefault() == null) {
-            throw new BadValue(
-                    "the table requires a value, and the record has no such component. Add one, or let the table follow with mirroring()");
+            var advice = new Advice(
+                    "the record has no such component. Add one, or let the table follow with mirroring()",
+                    "the source has no such column. Add it to the source, or make it optional in the table");
+            throw advice.on(new BadValue("the table requires a value, and " + advice));
         }
         ScalarType stored = stored(column);
         Object value =

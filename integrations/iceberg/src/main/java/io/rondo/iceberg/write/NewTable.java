@@ -1,6 +1,7 @@
 package io.rondo.iceberg.write;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ListType;
 import io.rondo.formats.row.MapType;
@@ -133,9 +134,9 @@ final class NewTable {
 
     private static Type decimal(ScalarType type, String path) {
         if (type.precision() > MAX_PRECISION) {
-            throw new IllegalPlan(
-                    "The column " + path + " would have " + type.precision() + " digits, and Iceberg allows "
-                            + MAX_PRECISION + ". Choose fewer with @Decimal, or with --type in bin/copy.");
+            var advice = new Advice("with @Decimal, or with --type in bin/copy", "with --type");
+            throw advice.on(new IllegalPlan("The column " + path + " would have " + type.precision()
+                    + " digits, and Iceberg allows " + MAX_PRECISION + ". Choose fewer " + advice + "."));
         }
         return Types.DecimalType.of(type.precision(), type.scale());
     }

@@ -1,6 +1,7 @@
 package io.rondo.jdbc.connection;
 
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.recorded.Advice;
 import java.io.Closeable;
 import java.io.IOException;
 import java.sql.BatchUpdateException;
@@ -24,6 +25,9 @@ public record Session(Connection connection, Dialect dialect) implements Closeab
 
     public static final String NO_PRIVILEGE = "42501";
 
+    /** The SQL states for bad data, and for a value that would be cut. */
+    private static final Pattern BAD_VALUE = Pattern.compile("22...|01000");
+
     /** Reads the current row of a result. */
     public interface RowReader<T> {
         T read(ResultSet row) throws SQLException;
@@ -35,9 +39,14 @@ public record Session(Connection connection, Dialect dialect) implements Closeab
         SQLException first =
                 e instanceof BatchUpdateException && e.getNextException() != null ? e.getNextException() : e;
         if (LASTING.matcher(String.valueOf(first.getSQLState())).matches() && !dialect.passes(first)) {
-            throw new ConnectorRefusal(withRemedy(first), first);
+            throw refusal(withRemedy(first), first);
         }
         return first;
+    }
+
+    public static ConnectorRefusal refusal(String message, SQLException cause) {
+        boolean ofValue = BAD_VALUE.matcher(String.valueOf(cause.getSQLState())).matches();
+        return new ConnectorRefusal(message, ofValue ? Advice.ON_TYPES.on(cause) : cause);
     }
 
     /** A user who may write to a table does not expect to need a privilege on its schema. */

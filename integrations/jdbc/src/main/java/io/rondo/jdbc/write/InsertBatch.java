@@ -1,6 +1,7 @@
 package io.rondo.jdbc.write;
 
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.recorded.Advice;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
@@ -77,7 +78,8 @@ public final class InsertBatch implements Batch {
                 added += insert.executeUpdate();
                 for (SQLWarning each = insert.getWarnings(); each != null; each = each.getNextWarning()) {
                     if (server.hasChangedValue(each)) {
-                        throw new ConnectorRefusal("A row cannot be written as it is: " + each.getMessage() + ".");
+                        throw Advice.ON_TYPES.on(
+                                new ConnectorRefusal("A row cannot be written as it is: " + each.getMessage() + "."));
                     }
                 }
             }

@@ -83,7 +83,7 @@ public abstract class Server implements AutoCloseable {
     /** As {@link Session#unlessLasting}, also for the errors of writing whose state does not tell. */
     public SQLException unlessLasting(SQLException e) {
         if (isRefusal(e)) {
-            throw new ConnectorRefusal(e.getMessage(), e);
+            throw Session.refusal(e.getMessage(), e);
         }
         return Session.unlessLasting(session.dialect(), e);
     }

@@ -3,6 +3,7 @@ package io.rondo.jdbc.write;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.SinkWriter;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.engine.recorded.reject.RowText;
 import io.rondo.formats.row.BadValue;
@@ -95,10 +96,10 @@ public final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSi
                 Object value = type.get(row, columns[i].field());
                 values[i] = value == null ? null : columns[i].encoder().apply(value);
             } catch (BadValue e) {
-                throw new IllegalPlan(
+                throw Advice.ON_TYPES.on(new IllegalPlan(
                         "A row cannot be written: " + e.in(columns[i].quoted()).getMessage() + "."
                                 + RowText.line(RowText.of(row)),
-                        e);
+                        e));
             }
         }
         batch.add(attempt, values);

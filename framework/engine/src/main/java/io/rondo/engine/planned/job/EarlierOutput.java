@@ -8,6 +8,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.data.storage.Storage.Entry;
 import io.rondo.engine.planned.io.ColumnCheck;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.graph.ColumnDirectories;
 import io.rondo.engine.recorded.graph.OutputPlan;
 import io.rondo.plan.compress.CompressedOutput;
@@ -24,6 +25,8 @@ import java.util.regex.Pattern;
  * so its cost does not grow with the partitions.
  */
 final class EarlierOutput {
+    private static final String CHOOSE = "Choose another output, or replace all of it with --overwrite.";
+
     private static final Pattern COMPRESSION = Pattern.compile("\\.(gz|bz2|zst|deflate|lz4|snappy|xz)$");
     private static final Pattern PART = Pattern.compile("part-([mr]-)?[0-9]+.*");
     private static final Map<String, String> SYNONYMS =
@@ -135,8 +138,13 @@ final class EarlierOutput {
                                     + ", but the job writes ("
                                     + difference.get().written() + ")",
                             difference.get().grown()
-                                    ? " To add the new columns, call addingColumns() on the output."
-                                    : " A new column needs @Column(optional = true), and addingColumns() on the output.");
+                                    ? new Advice(
+                                            CHOOSE + " To add the new columns, call addingColumns() on the output.",
+                                            "Only Parquet, Avro and JSON can gain columns. Choose another output.")
+                                    : new Advice(
+                                            CHOOSE
+                                                    + " A new column needs @Column(optional = true), and addingColumns() on the output.",
+                                            Advice.AS_IN_TARGET + ". If the names differ, choose another output."));
                 }
             }
         }
@@ -148,13 +156,11 @@ final class EarlierOutput {
     }
 
     private RondoException differs(String how) {
-        return differs(how, "");
+        return differs(how, new Advice(CHOOSE, CHOOSE));
     }
 
-    private RondoException differs(String how, String advice) {
-        return RondoException.user(
-                "output-differs",
-                "The output " + output.place() + " " + how
-                        + ". Choose another output, or replace all of it with --overwrite." + advice);
+    private RondoException differs(String how, Advice advice) {
+        return advice.on(
+                RondoException.user("output-differs", "The output " + output.place() + " " + how + ". " + advice));
     }
 }

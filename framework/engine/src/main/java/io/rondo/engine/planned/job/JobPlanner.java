@@ -38,6 +38,7 @@ import io.rondo.engine.planned.stage.PhysicalPlanner;
 import io.rondo.engine.planned.usage.ClockReads;
 import io.rondo.engine.planned.usage.CopiedConstants;
 import io.rondo.engine.planned.usage.PlanEffects;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.InputPlan;
@@ -629,9 +630,11 @@ public final class JobPlanner {
     }
 
     private static void requireFilePossible(PlannedOutput file, Storage storage) {
+        var advice = new Advice(
+                "Give it SaveMode.OVERWRITE, or leave out asFile()", "Name a directory, without a format's suffix");
         String problem;
         if (file.adds()) {
-            problem = "is one file, to which nothing can be added. Give it SaveMode.OVERWRITE, or leave out asFile().";
+            problem = "is one file, to which nothing can be added. " + advice + ".";
         } else if (file.place().endsWith("/")) {
             problem = "is to be one file, but names a directory. Give it the name of a file.";
         } else if (storage instanceof LocalStorage && isSpecial(LocalStorage.path(file.place()))) {
@@ -639,7 +642,7 @@ public final class JobPlanner {
         } else {
             return;
         }
-        throw RondoException.user("output-unusable", "The output " + file.place() + " " + problem);
+        throw advice.on(RondoException.user("output-unusable", "The output " + file.place() + " " + problem));
     }
 
     private static boolean isSpecial(Path path) {

@@ -8,6 +8,7 @@ import io.rondo.engine.planned.job.InputFiles.Found;
 import io.rondo.engine.planned.position.ConsumedFiles;
 import io.rondo.engine.planned.position.ConsumedFiles.Version;
 import io.rondo.engine.planned.position.PositionCommands;
+import io.rondo.engine.recorded.Advice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -177,11 +178,13 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, List<String> wai
                 + (changes.size() == 1 ? "has" : "have") + " changed: "
                 + some(changes);
         if (policy == Changed.FAIL) {
-            throw RondoException.user(
+            String ways = "give %1$sskip, which ignores the changes, or %1$sread";
+            var advice = new Advice(ways.formatted("--changed-files "), ways.formatted("-D rondo.changed-files="));
+            throw advice.on(RondoException.user(
                     "input-changed",
-                    which + " Nothing was read. To go on, give --changed-files skip, which ignores the changes, or"
-                            + " --changed-files read, which reads all rows of such files again. To read one of them again, run "
-                            + PositionCommands.of("forget", position, "FILE") + ".");
+                    which + " Nothing was read. To go on, " + advice
+                            + ", which reads all rows of such files again. To read one of them again, run "
+                            + PositionCommands.of("forget", position, "FILE") + "."));
         }
         Warnings.give(which + (policy == Changed.SKIP ? " Skipped." : " Read again."));
     }

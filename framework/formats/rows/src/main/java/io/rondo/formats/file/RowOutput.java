@@ -8,6 +8,7 @@ import io.rondo.api.io.RecordWriter;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.planned.io.ColumnCheck;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.graph.TakesRowsInAnyOrder;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
@@ -278,9 +279,12 @@ public final class RowOutput implements OutputFormat<Object, Record>, ColumnChec
         private RuntimeException refusal(RuntimeException problem) {
             failure = problem;
             return problem instanceof BadValue
-                    ? new IllegalArgumentException(
-                            "A row cannot be written as " + encoding.format() + ": " + problem.getMessage() + ".",
-                            problem.getCause())
+                    ? Advice.ON_TYPES.on(Advice.pass(
+                            problem,
+                            new IllegalArgumentException(
+                                    "A row cannot be written as " + encoding.format() + ": " + problem.getMessage()
+                                            + ".",
+                                    problem.getCause())))
                     : problem;
         }
 

@@ -83,8 +83,8 @@ public final class BadValue extends IllegalArgumentException {
 
     /** The same problem within a column. Calls from the inside out give a path such as {@code address.zip}. */
     public BadValue in(String outer) {
-        return Advice.pass(
-                this, new BadValue(column.isEmpty() ? outer : outer + "." + column, problem, getCause(), ambiguous));
+        return Advice.ON_TYPES.on(Advice.pass(
+                this, new BadValue(column.isEmpty() ? outer : outer + "." + column, problem, getCause(), ambiguous)));
     }
 
     /** The data has another shape than the record, such as a list in the place of a number. */
