@@ -20,6 +20,7 @@ import io.rondo.jdbc.read.Relation;
 import io.rondo.jdbc.write.DeclaredTypes;
 import io.rondo.jdbc.write.LoadRules;
 import io.rondo.jdbc.write.Loading;
+import io.rondo.jdbc.write.Server;
 import io.rondo.jdbc.write.Writing;
 import java.lang.ref.Reference;
 import java.sql.SQLException;
@@ -210,6 +211,14 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema, Loading
     @Override
     public UnaryOperator<Object> timesAsStored(boolean zoned) {
         return new TargetColumns(database).timesAsStored(zoned ? loading.zone() : ZoneOffset.UTC);
+    }
+
+    @Override
+    public List<String> columnNames(String table) throws Exception {
+        try (Session session = database.connectToExisting();
+                Server server = Server.on(session, database.url(), "", "")) {
+            return List.copyOf(server.columns(sql(table)).keySet());
+        }
     }
 
     @Override

@@ -35,13 +35,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /** Tells a copy which types the tables of its target ask for, and how its sinks will change them. */
 record TargetColumns(Database database) {
-
-    /** A server takes "now" for a time, and MariaDB a clock's 10:11:12 for a date. */
-    private static final Pattern MAY_BE_DATE = Pattern.compile("(?![\\d:.\\s]*+$).*\\d.*");
 
     Schema typesOf(String sql) throws Exception {
         Catalog catalog = Reading.of(database.dialect()).catalog();
@@ -75,7 +71,7 @@ record TargetColumns(Database database) {
         try (Link link = new Link(database)) {
             return readsTimes()
                     && texts.stream()
-                            .anyMatch(text -> MAY_BE_DATE.matcher(text).matches()
+                            .anyMatch(text -> ExactTimes.mayBeDate(text)
                                     && ExactTimes.isUnknownForm(text)
                                     && times.of(text, link).isPresent());
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rondo.tests.commands.Commands;
 import io.rondo.tests.jdbc.Databases.Kind;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,6 +63,46 @@ class CopyValuesTest extends CopyCommands {
         load(1, good.replace("30.5 CET", "30.5 EET"), into + " --compare");
         load(2, "id,seen\n9,2024-02-30 10:00\n", into);
         load(0, "id,seen\n9,\n10,2024-03-05 10:00 CET\n", into + " --sample 1");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "MARIADB"})
+    void beyondTheSampleAnEmptyTimeIsNullAndNoneIsInvented(Kind kind) throws Exception {
+        sql(kind, "CREATE TABLE late (id int, day date)");
+        String into = into(kind, "late") + " --sample 1 --replace-rows";
+        String[] good = {"{'id':1,'day':null}", "{'id':2,'day':''}", "{'id':3,'day':'2024-03-05'}"};
+        loadJson(0, into, good);
+        loadJson(0, into + " --compare", good);
+        JsonNode run = load(0, "id,day\n1,\n2,today\n3,10:11:12\n4,2024-03-05\n", into + " --rejects @bad");
+        assertEquals(2, run.path("rejects").asInt());
+        assertEquals(List.of("1\tNULL", "4\t2024-03-05"), rows(kind, "SELECT * FROM late ORDER BY id"));
+    }
+
+    @Test
+    void theZoneOfTheOptionIsRefusedForArrays() throws Exception {
+        sql(Kind.POSTGRES, "CREATE TABLE visits (at timestamptz[])");
+        String into = into(Kind.POSTGRES, "visits") + " --append --time-zone Europe/Berlin";
+        assertThat(failure(loadJson(2, into, "{'at':['2024-03-05 10:00:00']}"))).contains("arrays of at");
+        loadJson(0, into, "{'at':['2024-03-05 10:00:00+01:00']}");
+    }
+
+    @Test
+    void theNullOfAnExportIsNamedAfterManyOtherWords() throws Exception {
+        sql(Kind.SQLITE, "CREATE TABLE words (id int, word text)");
+        StringBuilder csv = new StringBuilder("id,word\n");
+        for (int i = 1; i < 200; i++) {
+            csv.append(i).append(',').append("w".repeat(i)).append('\n');
+        }
+        load(0, csv + "200,NULL\n", into(Kind.SQLITE, "words") + " --append");
+        assertSaid("The word NULL stays text in the column word");
+    }
+
+    @Test
+    void tooManyRejectsEndWithTheAdviceForACommand() throws Exception {
+        assertThat(failure(load(
+                        Commands.ANY_EXIT, "id,n\n1,2\n3,4\n5\n", "@short.parquet --rejects @bad --max-rejects 0")))
+                .contains("-D rondo.csv")
+                .doesNotContain("CsvOptions");
     }
 
     @Test

@@ -16,10 +16,12 @@ import io.rondo.jdbc.WriteMode;
 import io.rondo.testing.database.Clients;
 import io.rondo.testing.database.MariaDb;
 import io.rondo.testing.postgres.Postgres;
+import io.rondo.tests.commands.Commands;
 import io.rondo.tests.jdbc.RunIdsTest.Event;
 import io.rondo.tests.jdbc.WrittenDatabases.Kind;
 import io.rondo.tests.jdbc.WrittenDatabases.Schema;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -93,6 +95,17 @@ class GuestTest {
         List<String> schemasWithOwnTables() throws Exception {
             return sql(
                     "SELECT DISTINCT relnamespace::regnamespace::text FROM pg_class WHERE relname LIKE 'rondo%' ORDER BY 1");
+        }
+    }
+
+    @Test
+    void whoMayNotReadATableStillReplacesItsRows(@TempDir Path directory) throws Exception {
+        Shop shop = Shop.create(
+                "GRANT CREATE ON SCHEMA public TO ann_#; CREATE TABLE t (id bigint); INSERT INTO t VALUES (7); GRANT INSERT, DELETE ON t TO ann_#");
+        Path file = Files.writeString(directory.resolve("t.csv"), "id\n1\n");
+        for (String mode : List.of("--overwrite", "--replace-rows")) {
+            Commands.run(0, "copy " + file + " " + shop.urlOf("ann") + " " + mode);
+            assertEquals(List.of("1"), shop.sql("SELECT id FROM t"));
         }
     }
 

@@ -53,6 +53,10 @@ final class CanonicalValues {
             return StoredValues::withoutHex;
         }
         boolean zoned = is(copy, Instant.class);
+        if (source.equals(OpenValues.TIME)) {
+            UnaryOperator<Object> stored = given.target().orElseThrow().timesAsStored(zoned);
+            return value -> value.toString().isBlank() ? null : stored.apply(value);
+        }
         return (isText && TargetTypes.hasDate(copy)) || (zoned && given.has("time-zone"))
                 ? given.target().orElseThrow().timesAsStored(zoned)
                 : UnaryOperator.identity();

@@ -53,7 +53,7 @@ public final class ExistingTargets {
         Map<String, Member> twins = Shapes.twins(own, old);
         typed.addAll(twins.keySet());
         if (exists && transfer.action() == Action.REFILL) {
-            requireAllColumns(table, described(given, transfer));
+            requireAllColumns(given, transfer);
         } else if (exists && transfer.action().replaces() && twins.isEmpty() && !Location.isAddress(given.from())) {
             tellOfStranger(given, transfer);
         }
@@ -97,31 +97,28 @@ public final class ExistingTargets {
                         .toList()));
     }
 
-    private static Table described(CopyArguments given, Transfer transfer) throws Exception {
-        return given.target().orElseThrow().describe(List.of(transfer.target())).get(0);
-    }
-
-    private static Set<String> shared(Table source, Table target) {
-        return Shapes.twins(
-                        Shapes.structOf(source.schema()).members(),
-                        Shapes.structOf(target.schema()).members())
+    /** The source's columns that the target's table has too. */
+    private static Set<String> shared(CopyArguments given, Transfer transfer) throws Exception {
+        List<Member> old = given.target().orElseThrow().columnNames(transfer.target()).stream()
+                .map(name -> new Member(name, new Shape.Scalar(String.class)))
+                .toList();
+        return Shapes.twins(Shapes.structOf(transfer.table().schema()).members(), old)
                 .keySet();
     }
 
-    private static void requireAllColumns(Table source, Table target) {
-        List<String> lacking = new ArrayList<>(source.schema().names());
-        lacking.removeAll(shared(source, target));
+    private static void requireAllColumns(CopyArguments given, Transfer transfer) throws Exception {
+        List<String> lacking = new ArrayList<>(transfer.table().schema().names());
+        lacking.removeAll(shared(given, transfer));
         if (!lacking.isEmpty()) {
-            throw new IllegalPlan("The table " + target + " has no column " + String.join(", ", lacking)
+            throw new IllegalPlan("The table " + transfer.target() + " has no column " + String.join(", ", lacking)
                     + ", and --replace-rows adds none. Check the source's header, or add the columns to the table.");
         }
     }
 
     /** Such a file is often an error message that a download has saved, or has no header. */
     private static void tellOfStranger(CopyArguments given, Transfer transfer) throws Exception {
-        Table target = described(given, transfer);
-        if (shared(transfer.table(), target).isEmpty()) {
-            String fact = "The table " + target + " has none of the columns of " + transfer.table()
+        if (shared(given, transfer).isEmpty()) {
+            String fact = "The table " + transfer.target() + " has none of the columns of " + transfer.table()
                     + ", so --overwrite drops all its columns";
             String advice = ". Check the source's header. With --replace-rows, such a file is refused.";
             if (given.target().orElseThrow().hasRules(transfer.target())) {
@@ -188,7 +185,7 @@ public final class ExistingTargets {
             Tables.Changes changes = all.get(i);
             if (!changes.certain().isEmpty()) {
                 if (transfer.action().appends()) {
-                    requireSharedColumn(transfer.table(), described(given, transfer));
+                    requireSharedColumn(given, transfer);
                 }
                 notices.add("The copy changes the table " + transfer.target() + ": "
                         + String.join("; ", changes.certain()) + "."
@@ -216,9 +213,9 @@ public final class ExistingTargets {
         return existing;
     }
 
-    private static void requireSharedColumn(Table source, Table target) {
-        if (shared(source, target).isEmpty()) {
-            throw new IllegalPlan("The table " + target + " has none of the columns of " + source
+    private static void requireSharedColumn(CopyArguments given, Transfer transfer) throws Exception {
+        if (shared(given, transfer).isEmpty()) {
+            throw new IllegalPlan("The table " + transfer.target() + " has none of the columns of " + transfer.table()
                     + ". Check the source's header, or choose another table with --as.");
         }
     }

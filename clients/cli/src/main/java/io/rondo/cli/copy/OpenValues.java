@@ -40,6 +40,8 @@ import java.util.stream.Stream;
 final class OpenValues {
     static final Scalar DOCUMENT = new Scalar(String.class, TargetForm.DOCUMENT, 0, 0);
 
+    static final Scalar TIME = new Scalar(String.class, TargetForm.TIME, 0, 0);
+
     private static final Scalar TEXT = new Scalar(String.class);
 
     /** Words and digests have the letters of Base64 too. */
@@ -116,7 +118,7 @@ final class OpenValues {
                 return ofJson && hasOwnStrings(name) ? Optional.of(DOCUMENT) : Optional.empty();
             }
             return guess.equals(TEXT) && wanted.isPresent() && isLeftToSink(name, wanted.get())
-                    ? Optional.of(TEXT)
+                    ? Optional.of(TIME)
                     : Optional.empty();
         }
         Shape element = guess instanceof Shape.ListOf list ? list.element() : guess;
@@ -217,9 +219,7 @@ final class OpenValues {
     }
 
     private void tellOfBytes(String name) {
-        List<String> texts = examples.of(name).stream()
-                .<Object>flatMap(value -> value instanceof List<?> elements ? elements.stream() : Stream.of(value))
-                .filter(Objects::nonNull)
+        List<String> texts = elementsOf(name)
                 .map(Object::toString)
                 .filter(text -> !text.isEmpty() && StoredValues.hex(text).isEmpty())
                 .toList();
@@ -260,6 +260,13 @@ final class OpenValues {
 
     /** Names the columns in which times without a zone get one. */
     void tellOfZone(Table source, Map<String, Member> twins) throws Exception {
+        for (Member column : Shapes.structOf(source.schema()).members()) {
+            if (twins.containsKey(column.name())
+                    && twins.get(column.name()).shape() instanceof Shape.ListOf wanted
+                    && is(wanted.element(), Instant.class)) {
+                tellOfZoneInArray(column);
+            }
+        }
         List<Member> local = Shapes.structOf(source.schema()).members().stream()
                 .filter(column -> twins.containsKey(column.name())
                         && is(twins.get(column.name()).shape(), Instant.class)
@@ -285,9 +292,32 @@ final class OpenValues {
         }
     }
 
+    private void tellOfZoneInArray(Member column) throws Exception {
+        if (!hasLocalText(column.name()) && !(column.shape() instanceof Shape.ListOf list && isLocal(list.element()))) {
+            return;
+        }
+        String fact = "The times in the arrays of " + column.name() + " have no zone";
+        if (given.has("time-zone")) {
+            throw new UsageException(
+                    fact + ", and --time-zone does not apply to arrays. Write each with its offset.", null);
+        } else if (!zone().isEmpty()) {
+            assumptions.add(fact + ", and are taken as UTC, although the database's zone is " + zone
+                    + ". Write each with its offset.");
+        }
+    }
+
+    /** The sample's values of a column, or their elements if they are lists. */
+    private Stream<Object> elementsOf(String name) {
+        return examples.of(name).stream()
+                .<Object>flatMap(value -> value instanceof List<?> elements ? elements.stream() : Stream.of(value))
+                .filter(Objects::nonNull);
+    }
+
     private boolean hasLocalText(String name) {
-        return examples.textsOf(name).stream()
-                .anyMatch(text -> text.chars().anyMatch(Character::isDigit) && !Losses.hasZone(text));
+        return elementsOf(name)
+                .anyMatch(value -> value instanceof String text
+                        && text.chars().anyMatch(Character::isDigit)
+                        && !Losses.hasZone(text));
     }
 
     private String zone() throws Exception {

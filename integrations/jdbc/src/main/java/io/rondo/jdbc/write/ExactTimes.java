@@ -41,6 +41,11 @@ public final class ExactTimes {
     /** The start of a date whose order a server takes from its settings. */
     private static final Pattern OPEN_ORDER = Pattern.compile("\\s*\\d\\d?[-/. ]+\\d\\d?[-/. ]+\\d");
 
+    /** A server takes "now" for a time, and MariaDB a clock's 10:11:12 for a date. */
+    private static final Pattern MAY_BE_DATE = Pattern.compile("(?![\\d:.\\s]*+$).*\\d.*");
+
+    private static final Pattern INFINITY = Pattern.compile("(?i)[+-]?infinity");
+
     private static final ScalarType PARSER = RowType.of(
                     Schema.EMPTY.with("time", LocalDateTime.class).rowClass())
             .scalars("a date")
@@ -82,6 +87,24 @@ public final class ExactTimes {
             return local.atZone(zone).withLaterOffsetAtOverlap(); // as PostgreSQL does
         } else if (time instanceof String text && text.chars().anyMatch(Character::isDigit) && !Losses.hasZone(text)) {
             throw new BadValue(ExactValues.shown(text) + " cannot be read as a time in " + zone + " without a pattern");
+        }
+        return time;
+    }
+
+    public static boolean mayBeDate(String text) {
+        return MAY_BE_DATE.matcher(text).matches();
+    }
+
+    /** As {@link #meant}, for the text of a file. An empty one is null, and a server gets none of which it would invent a time. */
+    static Object meantByFile(String text, ZoneId zone, SqlType column) {
+        if (text.isBlank()) {
+            return null;
+        }
+        Object time = meant(text, zone);
+        if (time instanceof String
+                && !mayBeDate(text)
+                && !INFINITY.matcher(text).matches()) {
+            throw ExactValues.wrongKind(text, column);
         }
         return time;
     }

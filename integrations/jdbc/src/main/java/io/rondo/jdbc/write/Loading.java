@@ -29,7 +29,12 @@ public record Loading(ZoneId zone, boolean ofFiles) {
         }
         boolean isText = scalar.javaClass() == String.class;
         ZoneId local = ExactTimes.isZoned(type) ? zone : ZoneOffset.UTC;
-        if (ExactTimes.hasDate(type) && !type.array() && (isText || !local.equals(ZoneOffset.UTC))) {
+        if (scalar.isTimeText()) {
+            return value -> {
+                Object time = ExactTimes.meantByFile((String) value, local, type);
+                return time == null ? null : encoder.apply(time);
+            };
+        } else if (ExactTimes.hasDate(type) && !type.array() && (isText || !local.equals(ZoneOffset.UTC))) {
             return value -> encoder.apply(ExactTimes.meant(value, local));
         } else if (isText
                 && ofFiles

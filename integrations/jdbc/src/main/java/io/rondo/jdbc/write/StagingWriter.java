@@ -145,12 +145,12 @@ public final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSi
     /** Also finds what writing leaves to the server, which would refuse the whole batch. */
     private void check(EncodedColumn column, Object row) {
         Object value = type.get(row, column.field());
-        if (value == null && column.inKey()) {
+        Object encoded = value == null ? null : column.encoder().apply(value);
+        if (encoded == null && column.inKey()) {
             throw new BadValue("it has a null in its key");
-        } else if (value == null && column.required() && !isMarked(row)) {
+        } else if (encoded == null && column.required() && !isMarked(row)) {
             throw new BadValue("it is null, and the column is NOT NULL");
         }
-        Object encoded = value == null ? null : column.encoder().apply(value);
         if (encoded instanceof Number number && hasRanges) {
             ExactValues.requireInRange(number, column.type());
         } else if (value instanceof String text

@@ -7,6 +7,8 @@ import io.rondo.engine.data.batch.BatchReader;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Ranges;
 import io.rondo.engine.data.batch.SkippingReader;
+import io.rondo.engine.data.bytecode.GeneratedClass;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.reject.RejectingReader;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
@@ -257,7 +259,12 @@ final class BatchedRows<R>
     private void reject(int row, BadValue problem) {
         rowsRead++;
         String column = problem.column().isEmpty() ? null : problem.column();
-        rejects.add(batches.key(row), batches.line(row), batches.text(row), column, problem.problem());
+        // A reject carries no advice, so it gets the words for the user of a command if no author has declared a
+        // record.
+        String reason = GeneratedClass.of(type.javaClass()).isPresent()
+                ? Advice.forCommand(problem.problem(), Advice.of(problem))
+                : problem.problem();
+        rejects.add(batches.key(row), batches.line(row), batches.text(row), column, reason);
     }
 
     @Override

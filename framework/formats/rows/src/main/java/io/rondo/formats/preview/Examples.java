@@ -25,9 +25,17 @@ public final class Examples {
         Map<Integer, Object> forms = columns.computeIfAbsent(column, first -> new LinkedHashMap<>());
         if (value == null) {
             withNulls.add(column);
-        } else if (forms.size() < MAX_FORMS) {
+        } else if (forms.size() < roomFor(value)) {
             forms.putIfAbsent(formOf(value), value);
         }
+    }
+
+    /** The nulls and escapes of a database's export count even in a column of free text, which soon has all its forms. */
+    private static int roomFor(Object value) {
+        if (value.equals("NULL") || value.equals("\\N")) {
+            return Integer.MAX_VALUE;
+        }
+        return value instanceof String text && text.indexOf('\\') >= 0 ? 2 * MAX_FORMS : MAX_FORMS;
     }
 
     private static int formOf(Object value) {

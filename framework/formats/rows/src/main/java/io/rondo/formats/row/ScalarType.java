@@ -94,6 +94,7 @@ public final class ScalarType implements ColumnType {
     private final boolean ofTarget;
 
     private final boolean isDocument;
+    private final boolean isTimeText;
     private final Origin origin;
     private final int precision;
     private final int scale;
@@ -114,6 +115,7 @@ public final class ScalarType implements ColumnType {
         Optional<TargetForm> form = column == null ? Optional.empty() : TargetForm.of(column.pattern());
         this.ofTarget = form.isPresent();
         this.isDocument = ofTarget && column.pattern().equals(TargetForm.DOCUMENT);
+        this.isTimeText = ofTarget && column.pattern().equals(TargetForm.TIME);
         this.pattern = column == null || ofTarget ? "" : column.pattern();
         this.isKey = isKey;
         this.strict = column != null && column.strict();
@@ -139,6 +141,7 @@ public final class ScalarType implements ColumnType {
         this.strict = other.strict;
         this.ofTarget = other.ofTarget;
         this.isDocument = other.isDocument;
+        this.isTimeText = other.isTimeText;
         this.origin = other.origin;
         this.parser = other.parser;
         this.typedParser = other.typedParser;
@@ -194,6 +197,11 @@ public final class ScalarType implements ColumnType {
     /** See {@link TargetForm#DOCUMENT}. */
     public boolean isDocument() {
         return isDocument;
+    }
+
+    /** See {@link TargetForm#TIME}. */
+    public boolean isTimeText() {
+        return isTimeText;
     }
 
     /** Whether an author has declared it, in a record, a bean or a data class. */

@@ -22,6 +22,9 @@ public record TargetForm(boolean asInSql, boolean infinite) {
     /** In the place of a String's pattern: the text is JSON. From a file of JSON it is the value as it stands, with its quotes. */
     public static final String DOCUMENT = "<target json>";
 
+    /** In the place of a String's pattern: the text is a time, which a database's sink reads. */
+    public static final String TIME = "<target time>";
+
     private static final String START = "<target";
     private static final Pattern FRACTION_OR_GROUP = Pattern.compile("[+-]?\\d+,\\d{3}");
     private static final Pattern INFINITY = Pattern.compile("(?i)[+-]?infinity");

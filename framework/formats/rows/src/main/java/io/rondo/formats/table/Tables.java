@@ -91,6 +91,12 @@ public interface Tables {
         return UnaryOperator.identity();
     }
 
+    /** The names of a table's columns, which a user may learn without the right to read it. */
+    @Internal
+    default List<String> columnNames(String table) throws Exception {
+        return describe(List.of(table)).get(0).schema().names();
+    }
+
     /** Whether a table has a constraint or a default, which shows that a person has designed it. */
     @Internal
     default boolean hasRules(String table) throws Exception {
