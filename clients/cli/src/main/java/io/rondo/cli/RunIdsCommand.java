@@ -59,7 +59,7 @@ final class RunIdsCommand extends ClusterCommand {
                         .toList();
         return print(Printout.done(
                 loads.isEmpty()
-                        ? "The target remembers no run id."
+                        ? "The target remembers no run id, or does not exist."
                         : loads.stream().map(RunIdsCommand::text).collect(Collectors.joining("\n")),
                 new JsonObject()
                         .with("ids", loads.stream().map(RunIdsCommand::document).toList())));

@@ -100,7 +100,9 @@ class CopyValuesTest extends CopyCommands {
     @Test
     void tooManyRejectsEndWithTheAdviceForACommand() throws Exception {
         assertThat(failure(load(
-                        Commands.ANY_EXIT, "id,n\n1,2\n3,4\n5\n", "@short.parquet --rejects @bad --max-rejects 0")))
+                        Commands.ANY_EXIT,
+                        "id,n\n1,2\n5\n3,4\n6,7\n8,9\n",
+                        "@short.parquet --rejects @bad --max-rejects 0")))
                 .contains("-D rondo.csv")
                 .doesNotContain("CsvOptions");
     }
@@ -150,6 +152,7 @@ class CopyValuesTest extends CopyCommands {
                             .map(row -> row.replace("+00", ""))
                             .toList());
             load(0, csv, into + " --compare " + advice);
+            assertEquals(List.of(), said);
             load(1, csv, into + " --compare");
             assertSaid("taken as UTC");
 

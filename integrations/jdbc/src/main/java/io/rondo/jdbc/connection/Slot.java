@@ -4,17 +4,19 @@ import io.rondo.engine.executed.connector.Connectors;
 import java.io.Closeable;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A connection that counts against a database's limit. A process counts its own, and processes share the limit through
  * numbered locks in the server, which end with their connection however its owner dies.
  */
 public final class Slot implements Closeable {
-    private static final Map<Pool, Integer> TAKEN_HERE = new HashMap<>();
+    /** Its monitor guards the counts. The map is concurrent so that a step which connects may be declared stateless. */
+    private static final Map<Pool, Integer> TAKEN_HERE = new ConcurrentHashMap<>();
+
     private static final long LOCAL_WAIT_MILLIS = 1_000;
 
     /** Each limit is counted apart, since the snapshots of a higher one could fill a lower one for ever. */

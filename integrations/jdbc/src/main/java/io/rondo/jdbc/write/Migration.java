@@ -184,7 +184,7 @@ public final class Migration {
             throw new IllegalPlan("The key of " + table
                     + " has other columns than that of the new rows. Rename them there too, or run DROP TABLE " + table
                     + " to have it copied anew."
-                    + (mode.keepsTypes()
+                    + (mode.keepsTypes() && added.isEmpty()
                             ? " To keep its columns and keys, give --replace-rows in place of --overwrite."
                             : ""));
         }
