@@ -371,7 +371,8 @@ public final class JobPlanner {
         sizes = withRanges(plan, effects, ofTasks, sizes, request);
         StageGraph graph = cut(plan, sizes);
         InputSplitter splitter = splitter(request);
-        ofTasks = new MoreTasks(graph, stateful, objectSteps).splits(ofTasks, splitter.slots(), splitter::isPlain);
+        int slots = Math.min(splitter.slots(), request.reducers().busySlots());
+        ofTasks = new MoreTasks(graph, stateful, objectSteps).splits(ofTasks, slots, splitter::isPlain);
         List<Integer> tasks = ofTasks.stream().map(List::size).toList();
         graph = Pipelines.addTo(tasks.equals(sizes.splits()) ? graph : cut(plan, sizes.withSplits(tasks)), stateful);
         PlannedJob job = new PlannedJob(

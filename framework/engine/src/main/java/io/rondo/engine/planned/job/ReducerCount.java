@@ -35,6 +35,9 @@ public record ReducerCount(int given, int slots, long taskMemory, int submitterS
     /** With more partitions, each map has only a few rows for each. */
     private static final int MAX_TO_FIT = 1_000;
 
+    /** A worker hardly runs more tasks at once than can have this much memory each. */
+    private static final long MIN_TASK_MEMORY = 24 << 20;
+
     public ReducerCount(int given, int slots, long taskMemory) {
         this(given, slots, taskMemory, slots);
     }
@@ -50,6 +53,11 @@ public record ReducerCount(int given, int slots, long taskMemory, int submitterS
         long memory = settings.bytes(SettingKey.WORKER_MEMORY);
         memory = memory > 0 ? memory : (long) (Runtime.getRuntime().maxMemory() * JobLimits.DATA_SHARE_OF_HEAP);
         return new ReducerCount(settings.number(SettingKey.REDUCERS), slots, memory / slots);
+    }
+
+    /** The slots that the memory lets work at once. Maps for the others would only give each reducer more runs to merge. */
+    int busySlots() {
+        return taskMemory == 0 ? slots : (int) Math.min(slots, Math.max(2, slots * taskMemory / MIN_TASK_MEMORY));
     }
 
     /**

@@ -95,7 +95,11 @@ class MoreTasksTest {
                 List.of(),
                 List.of(),
                 settings,
-                Settings.of(Map.of(SettingKey.SLOTS.key(), Integer.toString(slots))),
+                Settings.of(Map.of(
+                        SettingKey.SLOTS.key(),
+                        Integer.toString(slots),
+                        SettingKey.WORKER_MEMORY.key(),
+                        settings.getOrDefault(SettingKey.WORKER_MEMORY.key(), "8g"))),
                 SaveMode.ERROR_IF_EXISTS);
         JobPlanner.PlannedJob job = new JobPlanner(
                         uri -> new LocalStorage(), new PathResolution(true), KeySampler::withRanges)
@@ -121,6 +125,18 @@ class MoreTasksTest {
         assertEquals(
                 1,
                 splits(lines, 64, Map.of("rondo.split-size", "64m"), MoreTasksTest::reduced)
+                        .size());
+    }
+
+    @Test
+    void slotsForWhichMemoryIsShortGetNoPiece() {
+        assertEquals(
+                3,
+                splits(lines, 64, Map.of("rondo.worker-memory", "72m"), MoreTasksTest::reduced)
+                        .size());
+        assertEquals(
+                2,
+                splits(lines, 64, Map.of("rondo.worker-memory", "8m"), MoreTasksTest::reduced)
                         .size());
     }
 
