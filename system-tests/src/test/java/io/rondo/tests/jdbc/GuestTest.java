@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.base.log.ProcessLog;
 import io.rondo.client.JobFailed;
 import io.rondo.client.Jobs;
 import io.rondo.client.Rondo;
@@ -25,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -107,6 +109,22 @@ class GuestTest {
             Commands.run(0, "copy " + file + " " + shop.urlOf("ann") + " " + mode);
             assertEquals(List.of("1"), shop.sql("SELECT id FROM t"));
         }
+    }
+
+    @Test
+    void whoMayOnlyAddRowsLoadsUnderAnIdInSilence() throws Exception {
+        Shop shop = Shop.create(
+                "GRANT CREATE ON SCHEMA public TO ann_#; CREATE TABLE t (id bigint); GRANT INSERT ON t TO ann_#");
+        List<String> said = new CopyOnWriteArrayList<>();
+        ProcessLog.divert(event -> event.logger().equals(ProcessLog.NOTICES) && said.add(event.message()));
+        try {
+            assertTrue(loads("monday", "t", shop.urlOf("ann")));
+            assertTrue(loads("tuesday", "t", shop.urlOf("ann")));
+        } finally {
+            ProcessLog.divert(event -> false);
+        }
+        assertEquals(List.of(), said);
+        assertFalse(loads("monday", "t", shop.urlOf("ann")));
     }
 
     @Test

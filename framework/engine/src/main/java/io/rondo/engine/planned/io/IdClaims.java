@@ -2,7 +2,6 @@ package io.rondo.engine.planned.io;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
-import io.rondo.base.log.Warnings;
 import io.rondo.engine.planned.io.RunLedger.Spellings;
 import io.rondo.engine.planned.load.Evidence.Commit;
 import io.rondo.engine.planned.load.Evidence.Fate;
@@ -27,6 +26,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * The claims of jobs to run ids, in the {@link RunLedger} of some tables. A job writes its claim and then lists those of
@@ -314,8 +314,10 @@ public final class IdClaims {
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
-            Warnings.notice("It is not known whether earlier loads are still in "
-                    + new ConnectorFailure(table.target(), e).getMessage());
+            LoggerFactory.getLogger(IdClaims.class)
+                    .debug(
+                            "It is not known whether earlier loads are still in {}",
+                            new ConnectorFailure(table.target(), e).getMessage());
             return otherwise;
         }
     }
