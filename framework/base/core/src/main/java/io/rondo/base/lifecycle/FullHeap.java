@@ -12,6 +12,7 @@ public final class FullHeap {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int MAX_TRIES = 50;
     private static final int MAX_CAUSES = 20;
+    private static final String ERROR_NAME = OutOfMemoryError.class.getName();
 
     private final AtomicInteger failures = new AtomicInteger();
 
@@ -32,11 +33,18 @@ public final class FullHeap {
     public static boolean hasCaused(Throwable failure) {
         Throwable at = failure;
         for (int depth = 0; at != null && depth < MAX_CAUSES; depth++) { // causes may form a cycle
-            if (at instanceof OutOfMemoryError) {
+            if (at instanceof OutOfMemoryError || hasBrokenClass(at)) {
                 return true;
             }
             at = at.getCause();
         }
         return false;
+    }
+
+    /** Of an error that has ended a static initialiser, the JVM gives the class's later users only the name. */
+    private static boolean hasBrokenClass(Throwable failure) {
+        return failure instanceof ExceptionInInitializerError
+                && failure.getMessage() != null
+                && failure.getMessage().contains(ERROR_NAME);
     }
 }
