@@ -136,14 +136,14 @@
     <parquet.version>1.18.2</parquet.version>
     <plexus-compiler.version>2.15.0</plexus-compiler.version> <!-- that of maven-compiler-plugin -->
     <prometheus.version>1.10.0</prometheus.version>
-    <protobuf.version>4.32.1</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <scala.version>2.13.18</scala.version>
     <slf4j.version>2.0.18</slf4j.version>
     <snappy.version>1.1.10.12</snappy.version>
     <spark.version>4.2.0</spark.version> <!-- also in integrations/spark/runtime -->
     <sqlite.version>3.53.4.0</sqlite.version>
     <tpch.version>1.2</tpch.version>
-    <zookeeper.version>3.9.7</zookeeper.version>
+    <zookeeper.version>3.9.7</zookeeper.version> <!-- the client of 3.10 drops a new session's password, in which released servers expect the secret -->
     <zstd.version>1.5.7-29</zstd.version>
   </properties>
 
