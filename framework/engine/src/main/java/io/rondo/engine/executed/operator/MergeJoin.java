@@ -11,7 +11,6 @@ import io.rondo.engine.recorded.graph.JoinType;
 import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.function.UnaryOperator;
 
@@ -28,7 +27,6 @@ final class MergeJoin extends ObjectOperator {
     private final Groups<ByteView, ByteView> right;
     private final TaskHost host;
     private final Emitter<Object, Object> out;
-    private final OfKey matches;
     private final ValueBuffer leftValues;
     private final ValueBuffer rightValues;
     private final ByteOutput encoded = new ByteOutput(64);
@@ -49,7 +47,6 @@ final class MergeJoin extends ObjectOperator {
         this.right = right;
         this.host = host;
         this.out = out;
-        this.matches = new OfKey(join, out);
         this.leftValues = new ValueBuffer(join.left().values(), host.scratch());
         this.rightValues = new ValueBuffer(join.right().values(), host.scratch());
         this.hasRight = right.nextGroup();
@@ -72,44 +69,20 @@ final class MergeJoin extends ObjectOperator {
             endGroup();
             beginGroup(key);
         }
-        if (type.groups()) {
-            leftValues.add(value);
-            return;
+        switch (type.ofLeft(found)) {
+            case NOTHING -> {}
+            case ITSELF -> out.emit(key, value);
+            case PAIR_WITH_NULL -> out.emit(key, function.apply(value, null));
+            case PAIRS -> emitPairs(key, value);
+            case GROUPS -> leftValues.add(value);
         }
-        matches.key = key;
-        matches.value = value;
-        matches.rest = found && !type.filters() ? rightValues.iterator() : Collections.emptyIterator();
-        matches.emit(found);
     }
 
-    private final class OfKey extends Matches {
-        Object key;
-        Object value;
-        Iterator<Object> rest;
-
-        OfKey(Action.Join join, Emitter<Object, Object> results) {
-            super(join, results);
-        }
-
-        @Override
-        Object key() {
-            return key;
-        }
-
-        /** The function may change the value, which further matches need as it was. */
-        @Override
-        Object left() {
-            return rest.hasNext() ? copyLeft.apply(value) : value;
-        }
-
-        @Override
-        boolean hasNext() {
-            return rest.hasNext();
-        }
-
-        @Override
-        Object next() {
-            return rest.next();
+    /** The function may change the value, which further matches need as it was. */
+    private void emitPairs(Object key, Object value) throws Exception {
+        for (Iterator<Object> matches = rightValues.iterator(); matches.hasNext(); ) {
+            Object match = matches.next();
+            out.emit(key, function.apply(matches.hasNext() ? copyLeft.apply(value) : value, match));
         }
     }
 
