@@ -7,14 +7,15 @@ import io.rondo.base.lifecycle.HeapReserve;
 import io.rondo.base.lifecycle.TaskStreams;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.batch.BatchWriter;
+import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.executed.io.InputPosition;
-import io.rondo.engine.executed.operator.BatchHost;
 import io.rondo.engine.executed.operator.TaskHost;
 import io.rondo.engine.executed.resources.AttemptTimer.Work;
 import io.rondo.engine.executed.resources.ConnectorMemory;
 import io.rondo.engine.executed.resources.DataSettings;
+import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.shuffle.MapOutputBuilder;
 import io.rondo.engine.executed.shuffle.Partition;
 import io.rondo.engine.executed.table.Scatter;
@@ -62,7 +63,6 @@ public final class TaskAttempt implements TaskHost, Closeable {
     private final PlanNode head;
     private final ShuffleInputs shuffles;
     private final AttemptContext context;
-    private final AttemptBatches batches;
     private final RecordLimit.Use limit;
     private final Warnings.Watch warnings;
     private final ConnectorMemory connectors;
@@ -76,6 +76,12 @@ public final class TaskAttempt implements TaskHost, Closeable {
     private IdleTime idle;
     private byte[] chosen;
     private MapOutputBuilder mapOutput;
+
+    /** The records that the steps have left for shuffles, beyond those that their emitters have counted. */
+    private long offered;
+
+    /** The groups of a partition that has come as chunks. */
+    private long groups;
 
     /** What an engine does after the last record: it keeps the map output, prepares the files, and {@linkplain #conclude concludes}. */
     @FunctionalInterface
@@ -93,7 +99,6 @@ public final class TaskAttempt implements TaskHost, Closeable {
         this.head = graph.head(stage, task.index());
         this.shuffles = new ShuffleInputs(this, graph, stage, host);
         this.context = new AttemptContext(attempt, task, job, host);
-        this.batches = new AttemptBatches(this, shuffles, job.shared().tables());
         boolean fails =
                 Settings.ofJob(SettingKey.FAIL_ON_WARNING, job.settings()).flag(SettingKey.FAIL_ON_WARNING);
         this.limit = RecordLimits.use(job.settings());
@@ -228,7 +233,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
 
     /** The records that the steps have left for shuffles. */
     public long sentRecords() {
-        return records(sent) + batches.offered();
+        return records(sent) + offered;
     }
 
     /** The records that the steps have written to their outputs. */
@@ -305,7 +310,9 @@ public final class TaskAttempt implements TaskHost, Closeable {
         counters.putAll(times());
         counters.putAll(countedBySteps);
         input.count(counters);
-        batches.countInput(counters);
+        if (groups > 0) {
+            counters.put(PartitionInput.GROUPS, groups);
+        }
         return counters;
     }
 
@@ -399,14 +406,13 @@ public final class TaskAttempt implements TaskHost, Closeable {
 
     @Override
     public LookupTable table(Shuffle shuffle) throws Exception {
-        LookupTable table = job.shared()
-                .tables()
-                .get(shuffle.id(), LookupTable.class, threads -> load(shuffle), attempt::checkCancelled);
+        LookupTable table = shared(shuffle.id(), LookupTable.class, threads -> load(shuffle));
         pinTable(shuffle, table.bytes());
         return table;
     }
 
-    void pinTable(Shuffle shuffle, long bytes) {
+    @Override
+    public void pinTable(Shuffle shuffle, long bytes) {
         host.memory().pin(List.of(job.shared(), shuffle.id()), bytes, attempt::checkCancelled);
     }
 
@@ -420,8 +426,53 @@ public final class TaskAttempt implements TaskHost, Closeable {
     }
 
     @Override
-    public BatchHost batchHost() {
-        return batches;
+    public <T> T shared(int number, Class<T> type, Load<T> load) throws Exception {
+        return job.shared().tables().get(number, type, load, attempt::checkCancelled);
+    }
+
+    @Override
+    public List<SegmentSource> allSegments(Shuffle shuffle) throws Exception {
+        return shuffles.allSegments(shuffle);
+    }
+
+    @Override
+    public DataSettings sortSettings() {
+        return settings(true);
+    }
+
+    @Override
+    public Cursor cursor() {
+        return attempt.position().cursor();
+    }
+
+    @Override
+    public void progress() {
+        attempt.checkCancelled();
+    }
+
+    @Override
+    public void failed() {
+        attempt.position().keepCursor();
+    }
+
+    @Override
+    public Throwable unwritable(Object key, Object value, Throwable e) {
+        return CheckedEmitter.failure(attempt, key, value, e);
+    }
+
+    @Override
+    public void spilled(long bytes) {
+        attempt.timer().spilled(bytes);
+    }
+
+    @Override
+    public void sent(long records) {
+        offered += records;
+    }
+
+    @Override
+    public void grouped(long more) {
+        groups += more;
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What an engine gives the steps of an attempt that work on batches. All methods are called on the task's thread. */
+/** The part of a {@link TaskHost} that tables, and the steps that work on batches, need. All methods are called on the task's thread. */
 public interface BatchHost {
 
     /** Makes a table that attempts share. */
@@ -23,7 +23,7 @@ public interface BatchHost {
     /** Keeps the cursor's position for the report of a failure, which a mapper may catch and go on. */
     default void failed() {}
 
-    /** Names the key at which a join has failed, for the message. */
+    /** Names the key at which a step has failed, for the message. The task's input may be some records further. */
     default void failedAt(Object key) {}
 
     /** The failure to report for a record that could not be encoded. */
@@ -40,7 +40,7 @@ public interface BatchHost {
     /** Counts a temporary file that was written because a table was full. */
     default void spilled(long bytes) {}
 
-    /** Takes memory for a table until the attempt ends. */
+    /** Takes memory until the attempt ends. */
     default void reserve(long bytes) {}
 
     /** Takes the least memory of one more sort until the attempt ends, and returns what that sort may use. */

@@ -58,7 +58,7 @@ final class Collector extends ObjectOperator implements ColumnEmitter.Rows, Curs
     }
 
     static Collector of(OperatorContext context) {
-        Collector collector = new Collector(context.output(), context.batchHost(), context.batches());
+        Collector collector = new Collector(context.output(), context.host(), context.batches());
         context.task().checks().add(collector::check);
         return collector;
     }

@@ -102,12 +102,12 @@ final class LentLine implements Morsels.Pipeline {
 
     @Override
     public void progress() {
-        host.batchHost().progress();
+        host.progress();
     }
 
     @Override
     public void failed() {
-        host.batchHost().failed();
+        host.failed();
     }
 
     /** Passes on the last results, and cleans up the instances of the lent threads. */

@@ -93,12 +93,8 @@ public final class OperatorContext {
         return task.host();
     }
 
-    BatchHost batchHost() {
-        return task.host().batchHost();
-    }
-
     Cursor cursor() {
-        return batchHost().cursor();
+        return host().cursor();
     }
 
     NarrowSteps loops() {

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -38,7 +37,7 @@ public final class ScratchValues implements Closeable {
 
     private static final ByteView NO_VALUE = new ByteView(new byte[0]);
 
-    private final Supplier<BatchHost> host;
+    private final BatchHost host;
     private final long maxBytes;
     private final Set<SharedFile> files = new HashSet<>();
 
@@ -62,8 +61,7 @@ public final class ScratchValues implements Closeable {
 
     private record Segment(SharedFile file, SegmentSource source) {}
 
-    /** @param host is asked only once a state spills, which none does in a sample */
-    ScratchValues(Supplier<BatchHost> host, long maxBytes, Spills spills) {
+    ScratchValues(BatchHost host, long maxBytes, Spills spills) {
         this.host = host;
         this.maxBytes = maxBytes;
         spills.bind(Values::new, maxBytes);
@@ -72,7 +70,7 @@ public final class ScratchValues implements Closeable {
     /** Lets the aggregates of a task spill, until the result is closed. */
     public static ScratchValues bindTo(OperatorContext.Task task) {
         return new ScratchValues(
-                task.host()::batchHost,
+                task.host(),
                 (long) GROUP * task.graph().physical().buffers().foldBuffer(),
                 task.graph().plan().binding().spills());
     }
@@ -101,13 +99,13 @@ public final class ScratchValues implements Closeable {
     }
 
     private Segment write(Stream<ByteView> values) throws IOException {
-        host.get().progress();
+        host.progress();
         if (encoder == null) {
             encoder = new Encoder();
-            host.get().reserve(maxBytes);
+            host.reserve(maxBytes);
         }
         if (unsealed == null) {
-            unsealed = new SharedFile(PagedBytes.onDisk(host.get().scratch()));
+            unsealed = new SharedFile(PagedBytes.onDisk(host.scratch()));
             files.add(unsealed);
         }
         unsealed.segments++;
@@ -117,7 +115,7 @@ public final class ScratchValues implements Closeable {
     private List<SegmentSource> readable(List<Segment> segments) throws IOException {
         if (unsealed != null) {
             unsealed.bytes.seal();
-            host.get().spilled(unsealed.bytes.length());
+            host.spilled(unsealed.bytes.length());
             unsealed = null;
         }
         return segments.stream().map(Segment::source).toList();
@@ -156,7 +154,7 @@ public final class ScratchValues implements Closeable {
         public void forEach(Consumer<ByteView> visitor) {
             try {
                 PartitionRecords.readEncoded(readable(segments), (value, none) -> {
-                    host.get().progress();
+                    host.progress();
                     visitor.accept(value);
                 });
             } catch (IOException e) {
@@ -166,7 +164,7 @@ public final class ScratchValues implements Closeable {
 
         @Override
         public long countDistinct() {
-            sorting = sorting == null ? host.get().sortSettings() : sorting;
+            sorting = sorting == null ? host.sortSettings() : sorting;
             try (Partition sorted =
                     new Partition(readable(segments), Partition.Order.SORT, encoder.rows, encoder.bytes, sorting)) {
                 while (sorted.nextBatch() != null) {

@@ -87,7 +87,7 @@ final class Senders {
         FlatRows flat = FlatRows.of(context.shuffle(), context.plan());
         RowSender<Object, Object> sender = sender(context, flat);
         SortKeys keys = SortKeys.create(context);
-        BatchHost host = context.batchHost();
+        BatchHost host = context.host();
         Column[] others =
                 new Column[flat.layout().keys().width() + flat.layout().values().width()];
         // Rows may share one large object, whose bytes each of them then gets.
@@ -124,7 +124,7 @@ final class Senders {
         RowSender<Object, Object> sender = sender(context, flat);
         Chunks chunks = new Chunks(flat.schema());
         Column[] columns = new Column[flat.width()];
-        return new ChunkReceiver(context.batchHost()) {
+        return new ChunkReceiver(context.host()) {
             @Override
             void add(ByteView chunk) {
                 int count = chunks.view(chunk, columns);

@@ -9,13 +9,12 @@ import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.recorded.graph.JobPlan;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
 /** What an engine gives the operators of one attempt. Its methods are for the task's thread, unless they say otherwise. */
-public interface TaskHost {
+public interface TaskHost extends BatchHost {
     TaskContext context();
 
     /** Takes the task's chunks for a shuffle. */
@@ -46,8 +45,6 @@ public interface TaskHost {
     /** The table of a lookup. */
     LookupTable table(Shuffle shuffle) throws Exception;
 
-    BatchHost batchHost();
-
     /** Takes the choice of a planning task. */
     void chose(byte[] choice);
 
@@ -58,9 +55,6 @@ public interface TaskHost {
     default Map<String, Path> files() {
         return Map.of();
     }
-
-    /** An existing directory for temporary files. */
-    Path scratch() throws IOException;
 
     /** Whether stateless steps may run on lent cores. */
     default boolean lendsSteps() {
@@ -91,12 +85,6 @@ public interface TaskHost {
     /** Called after user code, which may have left its thread interrupted. */
     default void dropForeignInterrupt() {}
 
-    /** Takes memory until the attempt ends. */
-    default void reserve(long bytes) {}
-
     /** Adds to one of the engine's counters. */
     default void count(String counter, long amount) {}
-
-    /** Names the key at which a step has failed, for the message. The task's input may be some records further. */
-    default void failedAt(Object key) {}
 }

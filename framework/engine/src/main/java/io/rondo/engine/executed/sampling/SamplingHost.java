@@ -3,17 +3,20 @@ package io.rondo.engine.executed.sampling;
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
 import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.shuffle.KeySample;
 import io.rondo.engine.data.shuffle.LookupTable;
-import io.rondo.engine.executed.operator.BatchHost;
 import io.rondo.engine.executed.operator.StrictEmitter;
 import io.rondo.engine.executed.operator.TaskHost;
+import io.rondo.engine.executed.resources.DataSettings;
+import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.shuffle.Partition;
 import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.recorded.graph.JobPlan;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Collects the keys that steps send for a sample. These steps follow the inputs directly, so they need nothing else.
@@ -57,7 +60,22 @@ record SamplingHost(JobPlan plan, TaskContext context, KeySample sample) impleme
     }
 
     @Override
-    public BatchHost batchHost() {
+    public Cursor cursor() {
+        throw notSampled();
+    }
+
+    @Override
+    public DataSettings sortSettings() {
+        throw notSampled();
+    }
+
+    @Override
+    public List<SegmentSource> allSegments(Shuffle shuffle) {
+        throw notSampled();
+    }
+
+    @Override
+    public <T> T shared(int operator, Class<T> type, Load<T> load) {
         throw notSampled();
     }
 

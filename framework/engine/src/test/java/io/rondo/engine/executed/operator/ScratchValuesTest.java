@@ -31,7 +31,7 @@ class ScratchValuesTest {
 
     private final TestHost host = new TestHost(() -> scratch);
     private final Spills spills = new Spills();
-    private final ScratchValues files = new ScratchValues(() -> host, LIMIT, spills);
+    private final ScratchValues files = new ScratchValues(host, LIMIT, spills);
     private final Aggregation aggregation = new Statistics(
                     List.<Aggregate<?, ?>>of(
                             median(Long::longValue),
