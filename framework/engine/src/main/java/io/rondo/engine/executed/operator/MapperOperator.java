@@ -70,10 +70,7 @@ class MapperOperator extends ObjectOperator {
     public void open() throws Exception {
         long began = System.nanoTime();
         mapper.setup(context.host().context());
-        line = context.pipeline()
-                .map(pipeline -> new LentLine(
-                        context, pipeline, (key, value) -> mapper.map(key, value, out), System.nanoTime() - began))
-                .orElse(null);
+        line = context.beginLine((key, value) -> mapper.map(key, value, out), System.nanoTime() - began);
     }
 
     @Override
@@ -106,28 +103,11 @@ class MapperOperator extends ObjectOperator {
     }
 
     @Override
-    public void drain() throws Exception {
-        if (line != null) {
-            line.morsels().drain();
-        }
-    }
-
-    @Override
     public void finish() throws Exception {
-        if (line != null) {
-            line.finish();
-        }
         if (context.node().operator() == OperatorKind.MAPPER) {
             context.cleanUp(mapper::cleanup, out);
         } else {
             mapper.cleanup(out);
-        }
-    }
-
-    @Override
-    public void close() {
-        if (line != null) {
-            line.close();
         }
     }
 }

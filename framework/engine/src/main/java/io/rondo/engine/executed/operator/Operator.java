@@ -19,9 +19,6 @@ import java.io.IOException;
 public interface Operator extends Closeable {
     default void open() throws Exception {}
 
-    /** Waits for the rows that it has given to lent cores, and passes their results on. */
-    default void drain() throws Exception {}
-
     /** Passes on all that the operator still holds. */
     default void finish() throws Exception {}
 

@@ -4,6 +4,7 @@ import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
 import io.rondo.engine.data.disk.Interrupts;
 import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.executed.morsel.Morsels;
 import io.rondo.engine.planned.physical.Buffers;
 import io.rondo.engine.planned.physical.JoinStrategy;
 import io.rondo.engine.planned.physical.Layout;
@@ -17,13 +18,15 @@ import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.Step;
+import java.io.Closeable;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** What an operator is made from: its node, bound to the attempt's program, and the operators that take its rows. */
-public final class OperatorContext {
+public final class OperatorContext implements Closeable {
     private final Task task;
     private final PlanNode node;
     private final List<OperatorContext> consumers;
@@ -32,6 +35,9 @@ public final class OperatorContext {
 
     /** Null unless the node's mapper or reducer needs one. */
     private StrictEmitter<Object, Object> guard;
+
+    /** Null unless a line of operators on single records begins here, which may run on lent cores. */
+    private LentLine line;
 
     /**
      * What the operators of one attempt share.
@@ -66,6 +72,9 @@ public final class OperatorContext {
 
     /** Lets the operator pass on its last rows. From then on, records that user code gives it or emits for it are refused. */
     public void finish() throws Exception {
+        if (line != null) {
+            line.finish();
+        }
         operator.finish();
         host().dropForeignInterrupt();
         if (operator instanceof ObjectOperator objects) {
@@ -74,6 +83,21 @@ public final class OperatorContext {
         if (guard != null) {
             guard.end(host());
         }
+    }
+
+    /** Waits for the rows that the operator has given to lent cores, and passes their results on. */
+    public void drain() throws Exception {
+        if (line != null) {
+            line.morsels().drain();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (line != null) {
+            line.close();
+        }
+        operator.close();
     }
 
     /** The rows that the operator has taken. On its way from a shuffle, a chunk or a batch counts as one row. */
@@ -111,6 +135,12 @@ public final class OperatorContext {
     /** The pipeline that begins with this node, if the attempt may run it on lent cores. */
     Optional<Pipeline> pipeline() {
         return task.graph().physical().pipelineAt(node.id()).filter(pipeline -> host().lendsSteps());
+    }
+
+    /** Called when the operator is open. Returns null unless it has a {@link #pipeline}, whose end this object then sees to. */
+    LentLine beginLine(Morsels.Steps own, long setupNanos) {
+        line = pipeline().map(plan -> new LentLine(this, plan, own, setupNanos)).orElse(null);
+        return line;
     }
 
     /** The first operator that takes the node's rows. */

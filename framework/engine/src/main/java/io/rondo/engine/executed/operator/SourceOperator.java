@@ -52,11 +52,7 @@ public final class SourceOperator extends ObjectOperator {
             reducer.setup(context.host().context());
             if (context.pipeline().isPresent()) {
                 GroupMapper own = new GroupMapper(reducer, context.shuffle().format(context.plan()));
-                line = new LentLine(
-                        context,
-                        context.pipeline().get(),
-                        (key, group) -> own.map(key, group, out),
-                        System.nanoTime() - began);
+                line = context.beginLine((key, group) -> own.map(key, group, out), System.nanoTime() - began);
             }
         }
     }
@@ -113,26 +109,9 @@ public final class SourceOperator extends ObjectOperator {
     }
 
     @Override
-    public void drain() throws Exception {
-        if (line != null) {
-            line.morsels().drain();
-        }
-    }
-
-    @Override
     public void finish() throws Exception {
-        if (line != null) {
-            line.finish();
-        }
         if (reducer != null) {
             context.cleanUp(reducer::cleanup, out);
-        }
-    }
-
-    @Override
-    public void close() {
-        if (line != null) {
-            line.close();
         }
     }
 }

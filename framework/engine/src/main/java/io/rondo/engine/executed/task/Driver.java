@@ -142,7 +142,7 @@ public final class Driver implements Closeable {
         Throwable earliest = null;
         for (OperatorContext each : operators.values()) { // later operators hold earlier records
             try {
-                each.operator().drain();
+                each.drain();
             } catch (Exception | Error e) {
                 earliest = e;
             }
@@ -178,9 +178,7 @@ public final class Driver implements Closeable {
         closed = true;
         try (Closer closer = new Closer()) { // which begins with the last that it was given
             closer.add(spilledValues);
-            for (OperatorContext each : operators.descendingMap().values()) {
-                closer.add(each.operator());
-            }
+            operators.descendingMap().values().forEach(closer::add);
         } finally {
             try (current) {
                 task.graph().plan().binding().end(finished);
