@@ -2,6 +2,7 @@ package io.rondo.engine.executed.operator;
 
 import io.rondo.api.Aggregated;
 import io.rondo.api.Function2;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.MapLoop;
 import io.rondo.engine.data.loop.PairLoop;
@@ -9,8 +10,8 @@ import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.RowSetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.operator.NarrowSteps.Results;
+import io.rondo.engine.executed.operator.PassingColumns.Computation;
 import io.rondo.engine.planned.physical.Layout;
-import io.rondo.engine.planned.usage.CopiedComponents;
 import io.rondo.engine.recorded.aggregate.Columnar;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,6 @@ final class FoldResults implements BatchOperator {
     /** Texts that pass a function by stay compact, so a later shuffle has other bytes. */
     static final int KEYS_PASS_SINCE_LEVEL = 8;
 
-    private final Layout layout;
     private final Cursor cursor;
     private final BatchOperator next;
     private final List<Shape> states = new ArrayList<>();
@@ -28,21 +28,12 @@ final class FoldResults implements BatchOperator {
     private final FoldedRows.Parts finished;
     private final Results results;
 
-    /** Null if the result is that of the only part. */
-    private final Combination whole;
-
-    /** Both are null unless the function copies components of the key. */
-    private final PassingColumns passing;
-
-    private final Combination withoutCopied;
-
-    /** Calls the function that makes a result with these components of the keys. */
-    private record Combination(Shape shape, RowGetter keys, PairLoop loop) {}
+    /** Takes the keys as values. Null if the result is that of the only part. */
+    private final Computation combination;
 
     private record Part(RowGetter states, MapLoop finish, Results results) {}
 
     FoldResults(Columnar columnar, Layout layout, boolean passesKeys, Cursor cursor, BatchOperator next) {
-        this.layout = layout;
         this.cursor = cursor;
         this.next = next;
         this.results = Results.of(layout.values());
@@ -56,24 +47,24 @@ final class FoldResults implements BatchOperator {
         }
         this.finished = new FoldedRows.Parts(types);
         Function2<Object, Object[], Object> result = columnar.result().orElse(null);
-        this.whole = result == null ? null : combination(result, layout.keys(), results.setter());
-        this.passing = passesKeys && result instanceof Columnar.ByName named
-                ? PassingColumns.of(
-                                named.function(),
-                                List.of(layout.keys(), Shape.of(Aggregated.class)),
-                                layout.values(),
-                                CopiedComponents.NONE,
-                                results.columns())
-                        .orElse(null)
-                : null;
-        this.withoutCopied =
-                passing == null ? null : combination(result, passing.read(0, layout.keys()), passing.setter());
+        this.combination = result == null
+                ? null
+                : PassingColumns.around(
+                        passesKeys && result instanceof Columnar.ByName named ? named.function() : null,
+                        List.of(layout.keys(), Shape.of(Aggregated.class)),
+                        layout.values(),
+                        results,
+                        (keys, setter) -> combining(result, keys, setter));
     }
 
-    private Combination combination(Function2<Object, Object[], Object> result, Shape keys, RowSetter setter) {
+    /** Calls the function that makes a result with these components of the keys. */
+    private BatchOperator combining(Function2<Object, Object[], Object> result, Shape keys, RowSetter setter) {
         RowGetter getter = keys.getter();
-        return new Combination(
-                keys, getter, PairLoop.of((key, all) -> result.apply(key, (Object[]) all), getter, finished, setter));
+        PairLoop loop = PairLoop.of((key, all) -> result.apply(key, (Object[]) all), getter, finished, setter);
+        return batch -> {
+            getter.bind(Column.asObjects(batch.values(keys), batch.rows(), batch.count()));
+            loop.run(batch.rows(), batch.rows(), batch.rows(), batch.count(), cursor);
+        };
     }
 
     @Override
@@ -82,16 +73,11 @@ final class FoldResults implements BatchOperator {
             Part part = parts.get(i);
             part.states.bind(FoldedRows.states(batch, states, i));
             part.finish.run(batch.rows(), batch.count(), batch.enter(cursor));
-            if (whole != null) {
+            if (combination != null) {
                 finished.bind(i, part.results.columns());
             }
         }
-        boolean passes = passing != null && !PassingColumns.mayHaveNull(batch.withKeysAsValues(), layout.keys());
-        Combination combination = passes ? withoutCopied : whole;
-        if (combination != null) {
-            combination.keys.bind(batch.keys(combination.shape));
-            combination.loop.run(batch.rows(), batch.rows(), batch.rows(), batch.count(), cursor);
-        }
-        next.accept(batch.withValues(passes ? passing.results(0, batch.keys()) : Batch.Columns.of(results.columns())));
+        next.accept(batch.withValues(
+                combination == null ? Batch.Columns.of(results.columns()) : combination.of(batch.withKeysAsValues())));
     }
 }

@@ -13,8 +13,8 @@ import io.rondo.engine.data.loop.PairLoop;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.RowSetter;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.executed.operator.PassingColumns.Computation;
 import io.rondo.engine.planned.physical.Layout;
-import io.rondo.engine.planned.usage.CopiedComponents;
 import io.rondo.engine.planned.usage.NeededComponents;
 import java.util.List;
 
@@ -126,35 +126,20 @@ record NarrowSteps(Cursor cursor, LentCalls lent) {
                 .around(results.columns, next, sized -> batch -> sized.accept(batch.withValues(computation.of(batch))));
     }
 
-    /** Gives the results of a function for the values of a batch. */
-    private interface Computation {
-        Batch.Columns of(Batch batch) throws Exception;
-    }
-
     /** The components that the function only copies pass it by. */
     private Computation computation(Function1<Object, Object> function, Shape values, Shape shape, Results results) {
-        BatchOperator whole = apply(function, values, results);
-        PassingColumns passing = PassingColumns.of(
-                        function, List.of(values), shape, CopiedComponents.NONE, results.columns)
-                .orElse(null);
-        BatchOperator rest = passing == null || !passing.needsCalls()
-                ? batch -> {}
-                : apply(function, passing.read(0, values), new Results(results.columns, passing.setter()));
-        return batch -> {
-            boolean passes = passing != null && !PassingColumns.mayHaveNull(batch, values);
-            (passes ? rest : whole).accept(batch);
-            return passes ? passing.results(0, batch.values()) : Batch.Columns.of(results.columns);
-        };
+        return PassingColumns.around(
+                function, List.of(values), shape, results, (read, setter) -> apply(function, read, setter));
     }
 
-    private BatchOperator apply(Function1<Object, Object> function, Shape values, Results results) {
+    private BatchOperator apply(Function1<Object, Object> function, Shape values, RowSetter results) {
         Shape read = readUnlessThrown(function, values);
         RowGetter getter = read.getter();
-        MapLoop loop = MapLoop.of(function, getter, results.setter);
+        MapLoop loop = MapLoop.of(function, getter, results);
         return batch -> {
             getter.bind(batch.values(read));
             try {
-                run(batch, null, getter, (rows, count) -> loop.run(rows, count, cursor), results.setter::set);
+                run(batch, null, getter, (rows, count) -> loop.run(rows, count, cursor), results::set);
             } catch (Exception | Error e) {
                 repeatWithWholeRow(function, values, batch);
                 throw e;

@@ -4,6 +4,7 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.loop.RowSetter;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.executed.operator.NarrowSteps.Results;
 import io.rondo.engine.executed.table.FoldTable;
 import io.rondo.engine.executed.table.Texts;
 import io.rondo.engine.planned.usage.CopiedComponents;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** The results of a function whose {@linkplain CopiedComponents copied components} pass it by, as columns. */
 final class PassingColumns {
@@ -52,6 +54,40 @@ final class PassingColumns {
                 .map(found -> new PassingColumns(found, result, computed));
     }
 
+    /** Gives the results of a function for the values of a batch. */
+    interface Computation {
+        Batch.Columns of(Batch batch) throws Exception;
+    }
+
+    /**
+     * Lets what a function copies from a batch's values pass it by. It is called with whole values if one may be null.
+     *
+     * @param function null if nothing may pass it by
+     * @param arguments begins with the shape of the values
+     * @param calls makes the loop that calls the function with some components of the values, and stores its results
+     */
+    static Computation around(
+            Object function,
+            List<Shape> arguments,
+            Shape shape,
+            Results results,
+            BiFunction<Shape, RowSetter, BatchOperator> calls) {
+        Shape values = arguments.get(0);
+        BatchOperator whole = calls.apply(values, results.setter());
+        PassingColumns passing = function == null
+                ? null
+                : of(function, arguments, shape, CopiedComponents.NONE, results.columns())
+                        .orElse(null);
+        BatchOperator rest = passing == null || passing.copied.isAll()
+                ? batch -> {}
+                : calls.apply(passing.read(0, values), passing.setter);
+        return batch -> {
+            boolean passes = passing != null && !mayHaveNull(batch, values);
+            (passes ? rest : whole).accept(batch);
+            return passes ? passing.results(0, batch.values()) : Batch.Columns.of(results.columns());
+        };
+    }
+
     /** Whether a batch may have a null record, which only the function itself can deal with. */
     static boolean mayHaveNull(Batch batch, Shape values) throws IOException {
         return values.isRecord() && batch.values().get(values.width() - 1, batch.rows(), batch.count()) != null;
@@ -67,11 +103,6 @@ final class PassingColumns {
         Column[] all = computed.clone();
         Arrays.setAll(all, i -> gathered[i] == null ? computed[i] : gathered[i]);
         return all;
-    }
-
-    /** Whether the function must still be called. */
-    boolean needsCalls() {
-        return !copied.isAll();
     }
 
     RowSetter setter() {

@@ -6,7 +6,7 @@ import io.rondo.engine.data.loop.PairLoop;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.RowSetter;
 import io.rondo.engine.data.loop.Shape;
-import io.rondo.engine.planned.usage.CopiedComponents;
+import io.rondo.engine.executed.operator.PassingColumns.Computation;
 import io.rondo.engine.recorded.FailedAt;
 import io.rondo.engine.recorded.graph.Form;
 import java.io.IOException;
@@ -28,21 +28,13 @@ record RowResults(
     BatchOperator toColumns(Shape shape, BatchOperator next) {
         Shape read = Argument.readBy(List.of(new Form.Reader(function, 0)), values);
         NarrowSteps.Results results = NarrowSteps.Results.of(shape);
-        PassingColumns passing = PassingColumns.of(
-                        function,
-                        List.of(read, Shape.of(Object.class)),
-                        shape,
-                        CopiedComponents.NONE,
-                        results.columns())
-                .orElse(null);
-        BatchOperator whole = loop(read, results.setter());
-        BatchOperator rest = passing == null ? null : loop(passing.read(0, read), passing.setter());
-        return new BatchSizer(shape).around(results.columns(), next, sized -> batch -> {
-            boolean passes = passing != null && !PassingColumns.mayHaveNull(batch, read);
-            (passes ? rest : whole).accept(batch);
-            sized.accept(batch.withValues(
-                    passes ? passing.results(0, batch.values()) : Batch.Columns.of(results.columns())));
-        });
+        Computation computation =
+                PassingColumns.around(function, List.of(read, Shape.of(Object.class)), shape, results, this::loop);
+        return new BatchSizer(shape)
+                .around(
+                        results.columns(),
+                        next,
+                        sized -> batch -> sized.accept(batch.withValues(computation.of(batch))));
     }
 
     private BatchOperator loop(Shape read, RowSetter results) {
