@@ -122,16 +122,15 @@ final class SplitInput implements TaskInput {
         BatchSource source = first.batches().orElseThrow();
         int[] rows = new int[Column.BATCH_ROWS];
         for (BatchReader slice; (slice = reader.nextInBatches(source.rowClass())) != null; ) {
-            WatchedBatches batches = new WatchedBatches(slice, attempt.timer());
-            source.begin(batches, reader.input());
-            for (int count; (count = batches.nextBatch(rows)) >= 0; ) {
+            source.begin(slice, reader.input(), attempt.timer());
+            for (int count; (count = source.nextBatch(rows)) >= 0; ) {
                 task.context().setPosition(reader.input(), reader.offset());
                 try {
                     source.accept(rows, count);
                 } catch (Exception | Error e) {
-                    if (batches.failure() != null) {
+                    if (source.failure() != null) {
                         attempt.position().cursor().leave();
-                        throw batches.failure();
+                        throw source.failure();
                     }
                     throw task.failure(e);
                 }

@@ -7,6 +7,7 @@ import io.rondo.engine.data.loop.MapLoop;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.operator.NarrowSteps.Results;
+import io.rondo.engine.executed.resources.AttemptTimer;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -24,6 +25,10 @@ public final class BatchSource {
     private BatchReader reader;
     private String file;
     private boolean hasPositions;
+    private AttemptTimer timer;
+
+    /** Columns are decoded in the midst of the steps, so the reader's failure must be told from one of the user's code. */
+    private Exception failure;
 
     /**
      * @param components those to read
@@ -46,7 +51,8 @@ public final class BatchSource {
             try {
                 loop.run(batch.rows(), batch.count(), batch.enter(cursor));
             } catch (Exception e) {
-                throw reader.refusal(cursor.row, e);
+                failure = reader.refusal(cursor.row, e);
+                throw failure;
             }
             steps.accept(batch.withValues(records.columns()));
         };
@@ -58,10 +64,36 @@ public final class BatchSource {
     }
 
     /** Goes on to a reader that has not given a batch yet. */
-    public void begin(BatchReader another, String itsFile) {
+    public void begin(BatchReader another, String itsFile, AttemptTimer ofTask) {
+        timer = ofTask;
         reader = another;
         file = itsFile;
         reader.select(components.components());
+    }
+
+    /** As {@link BatchReader#nextBatch}. */
+    public int nextBatch(int[] rows) throws IOException {
+        AttemptTimer.Work before = timer.switchTo(AttemptTimer.Work.READING);
+        int count = reader.nextBatch(rows);
+        timer.switchTo(before);
+        return count;
+    }
+
+    private Column decode(int component, int[] rows, int count) throws IOException {
+        AttemptTimer.Work before = timer.switchTo(AttemptTimer.Work.READING);
+        try {
+            return reader.column(component, rows, count);
+        } catch (IOException | RuntimeException e) {
+            failure = e;
+            throw e;
+        } finally {
+            timer.switchTo(before);
+        }
+    }
+
+    /** Null if the reader has not failed. */
+    public Exception failure() {
+        return failure;
     }
 
     /** Takes the rows that the reader has just listed. */
@@ -95,7 +127,7 @@ public final class BatchSource {
         public Column get(int index, int[] rows, int count) throws IOException {
             // The last column stays null, since no row of a file is.
             if (decoded[index] == null && index < decoded.length - 1) {
-                decoded[index] = reader.column(index, rows, count);
+                decoded[index] = decode(index, rows, count);
             }
             return decoded[index];
         }
