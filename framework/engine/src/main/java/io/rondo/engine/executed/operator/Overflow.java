@@ -5,19 +5,15 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.executed.table.Schema;
-import java.io.Closeable;
 import java.io.IOException;
 
 /** The rows of a bucket that is too large for a table, cut into smaller ones in a scratch file. */
-final class Overflow implements Scatter.Buckets, Closeable {
+final class Overflow extends SpilledChunks {
     static final int BUCKETS = 16;
 
     /** Rows that are still too many after this many cuts have few different keys. */
     static final int MAX_LEVEL = 4;
 
-    private final BatchHost host;
-    private final SpilledChunks chunks;
-    private final long[] bytes = new long[BUCKETS];
     private final long seed;
 
     /**
@@ -32,8 +28,7 @@ final class Overflow implements Scatter.Buckets, Closeable {
     }
 
     private Overflow(BatchHost host, long seed) throws IOException {
-        this.chunks = new SpilledChunks(host, BUCKETS);
-        this.host = host;
+        super(host, BUCKETS);
         this.seed = seed;
     }
 
@@ -44,26 +39,5 @@ final class Overflow implements Scatter.Buckets, Closeable {
 
     void write(Shape keys, Schema schema, Column[] columns, int size) throws IOException {
         Scatter.ofCut(keys, schema, BUCKETS, seed).write(columns, size, this);
-    }
-
-    @Override
-    public void add(int bucket, ByteView chunk) throws IOException {
-        host.progress();
-        chunks.add(bucket, chunk);
-        bytes[bucket] += chunk.length;
-    }
-
-    /** The bytes of a bucket's chunks. */
-    long bytes(int bucket) {
-        return bytes[bucket];
-    }
-
-    void read(int bucket, SpilledChunks.Visitor visitor) throws Exception {
-        chunks.read(bucket, visitor);
-    }
-
-    @Override
-    public void close() throws IOException {
-        chunks.close();
     }
 }
