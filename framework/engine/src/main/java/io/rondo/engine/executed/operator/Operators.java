@@ -62,8 +62,7 @@ public final class Operators {
             case MEASURE ->
                 new BuildSide.Size(context.input(), context.buffers().broadcastLimit(), context.objects());
             case SAMPLE -> new KeySampling(context);
-            case CHOOSE_JOIN -> Planning.ofJoin(context);
-            case CHOOSE_RANGES -> Planning.ofRanges(context);
+            case CHOOSE_JOIN, CHOOSE_RANGES -> new Planning(context);
 
             case ENCODE -> Senders.encode(context);
             case SCATTER -> Senders.scatter(context);

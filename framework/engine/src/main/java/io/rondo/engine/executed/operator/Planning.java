@@ -2,11 +2,11 @@ package io.rondo.engine.executed.operator;
 
 import io.rondo.engine.data.shuffle.KeyRanges;
 import io.rondo.engine.planned.physical.JoinStrategy;
+import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.PlanNode;
 import io.rondo.engine.planned.stage.JobLimits;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 /** Takes the sizes or the samples that all tasks have emitted, and makes a choice. */
 final class Planning extends ObjectOperator {
@@ -14,21 +14,10 @@ final class Planning extends ObjectOperator {
     private static final int HEAP_DIVISOR = 3;
 
     private final OperatorContext context;
-    private final Function<Planning, byte[]> choice;
     private final List<KeyRanges.Sample> samples = new ArrayList<>();
 
-    private Planning(OperatorContext context, Function<Planning, byte[]> choice) {
+    Planning(OperatorContext context) {
         this.context = context;
-        this.choice = choice;
-    }
-
-    static Planning ofJoin(OperatorContext context) {
-        return new Planning(context, planning -> planning.strategy().encode());
-    }
-
-    static Planning ofRanges(OperatorContext context) {
-        return new Planning(
-                context, planning -> planning.ranges(context.node().partitions(), JobLimits.MAX_CHOICE_BYTES));
     }
 
     @Override
@@ -39,13 +28,15 @@ final class Planning extends ObjectOperator {
 
     @Override
     public void finish() {
-        context.host().chose(choice.apply(this));
+        boolean ofJoin = context.node().operator() == OperatorKind.CHOOSE_JOIN;
+        context.host()
+                .chose(ofJoin ? strategy().encode() : ranges(context.node().partitions()));
     }
 
     /** A total order gets fewer ranges if their boundaries take more than the limit. */
-    private byte[] ranges(int partitions, int maxBytes) {
+    private byte[] ranges(int partitions) {
         byte[] encoded = KeyRanges.encode(KeyRanges.boundaries(samples, partitions));
-        return encoded.length <= maxBytes ? encoded : ranges(Math.max(2, partitions * 3 / 4), maxBytes);
+        return encoded.length <= JobLimits.MAX_CHOICE_BYTES ? encoded : ranges(Math.max(2, partitions * 3 / 4));
     }
 
     private JoinStrategy strategy() {
