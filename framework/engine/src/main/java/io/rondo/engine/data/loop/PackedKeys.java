@@ -18,11 +18,6 @@ record PackedKeys(Codec<Object> codec) implements Shape.Coded {
             }
 
             @Override
-            public boolean isNull(int row) {
-                return get(row) == null;
-            }
-
-            @Override
             public Object get(int row) {
                 return codec.decode(
                         Arrays.copyOfRange(keys.packed.bytes, keys.start(row), keys.start(row) + keys.length(row)));

@@ -23,11 +23,6 @@ final class PairGetter extends RowGetter {
     }
 
     @Override
-    public boolean isNull(int row) {
-        return false;
-    }
-
-    @Override
     public Object get(int row) {
         return new Pair(keys.get(row), values.get(row));
     }

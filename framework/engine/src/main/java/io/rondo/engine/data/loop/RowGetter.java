@@ -9,7 +9,9 @@ public abstract class RowGetter {
     /** Takes the columns of its shape. To be called again when their arrays may have been replaced. */
     public abstract void bind(Column[] columns);
 
-    public abstract boolean isNull(int row);
+    public boolean isNull(int row) {
+        return get(row) == null;
+    }
 
     /** The row's object. Components that the shape leaves out are 0 or null, or a bean's initial values. */
     public abstract Object get(int row);

@@ -62,11 +62,6 @@ final class FoldedRows {
         }
 
         @Override
-        public boolean isNull(int row) {
-            return false;
-        }
-
-        @Override
         public Object[] get(int row) {
             for (int i = 0; i < objects.length; i++) {
                 objects[i] = getters[i].get(row);

@@ -98,11 +98,6 @@ final class WindowResults {
         public void bind(Column[] none) {}
 
         @Override
-        public boolean isNull(int row) {
-            return get(row) == null;
-        }
-
-        @Override
         public Object get(int row) {
             if (!form.named()) {
                 return queues.get(0).get(row);
