@@ -264,8 +264,7 @@ public final class JobPlanner {
     private List<ReplacedInput> replacedInputs(JobPlan plan, SaveMode given, List<String> inputs) {
         boolean readsTable = plan.inputs().stream()
                 .anyMatch(input -> input.origin() instanceof IncrementalSource || input.origin() instanceof SinkFinder);
-        List<String> replaced = plan.outputs().stream()
-                .flatMap(output -> output.files().stream())
+        List<String> replaced = plan.fileOutputs()
                 .filter(files -> checksOutputs && replaces(modeOf(files, given)))
                 .map(files -> paths.uri(files.path()))
                 .toList();
@@ -517,9 +516,7 @@ public final class JobPlanner {
             // A mapper may read an argument later, so unread ones are refused only where a mistake destroys data.
             if (request.mode() == SaveMode.ERROR_IF_EXISTS) {
                 JobPlan plan = Plans.defineWithLines(program, request.arguments(), request.settings());
-                if (plan.outputs().stream()
-                        .flatMap(output -> output.files().stream())
-                        .noneMatch(JobPlanner::replacesFiles)) {
+                if (plan.fileOutputs().noneMatch(JobPlanner::replacesFiles)) {
                     return plan;
                 }
             }

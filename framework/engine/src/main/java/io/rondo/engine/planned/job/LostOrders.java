@@ -53,9 +53,8 @@ final class LostOrders {
     }
 
     private Set<String> find() {
-        BitSet needed = plan.needed();
-        for (Step step : plan.steps()) {
-            if (needed.get(step.id()) && !step.inputs().isEmpty()) {
+        for (Step step : plan.neededSteps()) {
+            if (!step.inputs().isEmpty()) {
                 orders[step.id()] = after(step, orders[step.inputs().get(0)]);
             }
         }

@@ -67,8 +67,7 @@ public final class RunIds {
         }
         this.directories = id.isEmpty()
                 ? List.of()
-                : plan.outputs().stream()
-                        .flatMap(output -> output.files().stream())
+                : plan.fileOutputs()
                         .filter(files -> !(files.format() instanceof RejectLines))
                         .map(files -> paths.outputUri(files.path()))
                         .toList();

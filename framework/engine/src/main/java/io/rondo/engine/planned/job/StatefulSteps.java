@@ -56,7 +56,7 @@ public final class StatefulSteps {
     StatefulSteps(JobPlan plan, PlanEffects effects) {
         this.plan = plan;
         this.effects = effects;
-        List<Step> needed = plan.needed().stream().mapToObj(plan.steps()::get).toList();
+        List<Step> needed = plan.neededSteps();
         boolean sharedStateChanges = needed.stream()
                 .anyMatch(step -> effects.of(step).changesSharedState()
                         || effects.withCallbacks(step).changesSharedState());

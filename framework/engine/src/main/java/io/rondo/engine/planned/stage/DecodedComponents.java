@@ -20,8 +20,7 @@ record DecodedComponents(JobPlan plan, Layouts layouts) {
         }
         BitSet decoded = new BitSet();
         int branches = 0;
-        for (int id : plan.needed().stream().toArray()) {
-            Step next = plan.steps().get(id);
+        for (Step next : plan.neededSteps()) {
             int side = next.inputs().indexOf(step.id());
             Form form = next.form();
             if (side < 0) {
@@ -36,7 +35,7 @@ record DecodedComponents(JobPlan plan, Layouts layouts) {
                 decoded.or(form instanceof Form.MapValue ? new BitSet() : after(next));
             } else if (next.action() instanceof Action.Join
                     || (Layouts.isStart(next) && layouts.fold(next).isPresent())) {
-                decoded.or(layouts.needed().ofSide(id, side));
+                decoded.or(layouts.needed().ofSide(next.id(), side));
             } else {
                 return needed;
             }

@@ -43,7 +43,7 @@ public final class ObjectSteps {
     /** In the order of their ids. */
     public static List<ObjectStep> of(JobPlan plan, PlanEffects effects) {
         ObjectSteps steps = new ObjectSteps(plan, effects);
-        List<Step> needed = plan.needed().stream().mapToObj(plan.steps()::get).toList();
+        List<Step> needed = plan.neededSteps();
         needed.forEach(steps::examine);
         // Last, since the shuffle into one task must come before all that a later step ties to the counting one.
         StateRule rule = new StateRule(

@@ -26,8 +26,7 @@ public final class CopiedConstants {
     public static void refuse(JobPlan plan, PlanEffects effects) {
         // For each step, the constants that may be among its records, and whether as copies.
         Map<Integer, Map<Constant, Boolean>> leaving = new HashMap<>();
-        for (int id : plan.needed().stream().toArray()) {
-            Step step = plan.steps().get(id);
+        for (Step step : plan.neededSteps()) {
             Map<Constant, Boolean> copied = new HashMap<>();
             boolean moves = step.action().movesRecords() || step.form() instanceof Form.Numbering;
             for (int input : step.inputs()) {
@@ -45,7 +44,7 @@ public final class CopiedConstants {
                 copied.keySet().removeAll(effects.of(step).constantsCompared());
             }
             copied.keySet().removeIf(constant -> !mayHold(step.types(), constant.type()));
-            leaving.put(id, copied);
+            leaving.put(step.id(), copied);
         }
     }
 

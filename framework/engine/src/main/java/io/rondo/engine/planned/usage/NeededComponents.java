@@ -133,7 +133,7 @@ public final class NeededComponents {
     /** A later step that alone needs all components of this one's values, and not only for the steps after it. */
     public Optional<Step> takerOfAll(Step from) {
         BitSet all = all(types[from.id()]);
-        for (Step step : plan.needed().stream().mapToObj(plan.steps()::get).toList()) {
+        for (Step step : plan.neededSteps()) {
             int side = step.inputs().indexOf(from.id());
             if (side >= 0 && ofSide(step.id(), side).equals(all)) {
                 boolean handsOn = isWithinSort(step)

@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * The checked description of a job by a {@link io.rondo.api.Program}, with the user's functions as objects. The client
@@ -91,6 +92,11 @@ public record JobPlan(
         return withEarlier(writes);
     }
 
+    /** The {@link #needed} steps, each after its inputs. */
+    public List<Step> neededSteps() {
+        return needed().stream().mapToObj(steps::get).toList();
+    }
+
     /** A step and all whose records or tables it needs. */
     public BitSet leadingTo(int step) {
         BitSet one = new BitSet();
@@ -124,11 +130,12 @@ public record JobPlan(
         return false;
     }
 
-    /** The paths of the outputs that are files. */
+    /** The outputs that are files. */
+    public Stream<Output<?, ?>> fileOutputs() {
+        return outputs.stream().flatMap(output -> output.files().stream());
+    }
+
     public List<String> outputPaths() {
-        return outputs.stream()
-                .flatMap(output -> output.files().stream())
-                .map(Output::path)
-                .toList();
+        return fileOutputs().map(Output::path).toList();
     }
 }
