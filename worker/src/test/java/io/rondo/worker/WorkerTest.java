@@ -21,6 +21,7 @@ import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.planned.job.ReducerCount;
 import io.rondo.engine.planned.job.SizeEstimates;
+import io.rondo.engine.planned.job.StatefulSteps;
 import io.rondo.engine.planned.stage.EarlierSizes;
 import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.engine.planned.stage.JobSizes;
@@ -123,7 +124,8 @@ class WorkerTest {
     private void writeJobFile(int maps) {
         List<InputSplit> read = splits.subList(0, maps);
         JobPlan plan = Plans.define(new Count(), List.of("in", "out"));
-        JobSizes sizes = SizeEstimates.of(plan, List.of(read), new ReducerCount(1, 1), 0, 0, List.of());
+        JobSizes sizes =
+                SizeEstimates.of(new StatefulSteps(plan), List.of(read), new ReducerCount(1, 1), 0, 0, List.of());
         store.put(
                 "/job",
                 Wire.of(JobFile.class)

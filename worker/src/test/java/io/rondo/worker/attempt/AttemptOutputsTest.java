@@ -18,6 +18,7 @@ import io.rondo.engine.data.storage.BucketStorage.PendingFile;
 import io.rondo.engine.data.storage.BucketStorage.Upload;
 import io.rondo.engine.planned.job.ReducerCount;
 import io.rondo.engine.planned.job.SizeEstimates;
+import io.rondo.engine.planned.job.StatefulSteps;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.PhysicalPlanner;
 import io.rondo.engine.recorded.InputSplit;
@@ -95,7 +96,12 @@ class AttemptOutputsTest {
         JobSubmission submission =
                 new JobSubmission("submission", "name", "user", code, "", "/job", 1, 0, targets, Map.of());
         JobSizes sizes = SizeEstimates.of(
-                plan, List.of(List.of(new InputSplit(0, List.of()))), new ReducerCount(1, 1), 0, 0, List.of());
+                new StatefulSteps(plan),
+                List.of(List.of(new InputSplit(0, List.of()))),
+                new ReducerCount(1, 1),
+                0,
+                0,
+                List.of());
         return new AttemptOutputs(
                 new RunningAttempt(new AttemptId("j1-1", StageKind.MAP.stage(), 0, 0), report -> {}),
                 PhysicalPlanner.plan(plan, sizes),

@@ -188,7 +188,7 @@ public final class JobPlanner {
         if (outputs.isEmpty()) {
             throw new IllegalPlan("The program has checks, but nothing to commit if they hold. Write a dataset too.");
         }
-        StatefulSteps stateful = new StatefulSteps(plan, new PlanEffects(plan));
+        StatefulSteps stateful = new StatefulSteps(plan);
         List<InputSplit> splits = splitter.split(plan, paths::uri, increments, stateful::fixesSplitsOf);
         OutputLocations.requireNoInputReplaced(
                 outputs, splits, input -> uris(plan.inputs().get(input)), this::hasSuccess);
@@ -308,7 +308,7 @@ public final class JobPlanner {
         InputSplitter splitter = splitter(request);
         Increments increments = increments(plan, request);
         increments.find(splitter, Purpose.EXPLAIN);
-        StatefulSteps stateful = new StatefulSteps(plan, new PlanEffects(plan));
+        StatefulSteps stateful = new StatefulSteps(plan);
         List<InputSplit> splits = splitter.split(plan, paths::uri, increments, stateful::fixesSplitsOf);
         return new Explained(
                 planned(stateful, splits, List.of(), List.of(), List.of(), request)
@@ -391,7 +391,7 @@ public final class JobPlanner {
         long limit = bytes(SettingKey.BROADCAST_LIMIT, request);
         long foldBuffer = bytes(SettingKey.FOLD_BUFFER, request);
 
-        return SizeEstimates.of(stateful.plan(), splits, request.reducers(), limit, foldBuffer, objectSteps, stateful);
+        return SizeEstimates.of(stateful, splits, request.reducers(), limit, foldBuffer, objectSteps);
     }
 
     private JobSizes withRanges(

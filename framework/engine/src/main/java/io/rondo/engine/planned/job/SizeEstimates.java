@@ -4,7 +4,6 @@ import io.rondo.engine.planned.physical.Buffers;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.Layouts;
 import io.rondo.engine.planned.stage.ObjectStep;
-import io.rondo.engine.planned.usage.PlanEffects;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
@@ -48,24 +47,13 @@ public final class SizeEstimates {
      * @param splits of each input
      */
     public static JobSizes of(
-            JobPlan plan,
+            StatefulSteps stateful,
             List<List<InputSplit>> splits,
             ReducerCount reducers,
             long broadcastLimit,
             long foldBuffer,
             List<ObjectStep> objectSteps) {
-        StatefulSteps stateful = new StatefulSteps(plan, new PlanEffects(plan));
-        return of(plan, splits, reducers, broadcastLimit, foldBuffer, objectSteps, stateful);
-    }
-
-    static JobSizes of(
-            JobPlan plan,
-            List<List<InputSplit>> splits,
-            ReducerCount reducers,
-            long broadcastLimit,
-            long foldBuffer,
-            List<ObjectStep> objectSteps,
-            StatefulSteps stateful) {
+        JobPlan plan = stateful.plan();
         long[] inputBytes = splits.stream().mapToLong(ReducerCount::bytes).toArray();
 
         long[] inputWork = new long[inputBytes.length];

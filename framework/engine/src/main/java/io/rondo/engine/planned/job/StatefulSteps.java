@@ -53,9 +53,9 @@ public final class StatefulSteps {
     private final BitSet fixedSteps = new BitSet();
     private final BitSet fixedInputs = new BitSet();
 
-    StatefulSteps(JobPlan plan, PlanEffects effects) {
+    public StatefulSteps(JobPlan plan) {
         this.plan = plan;
-        this.effects = effects;
+        this.effects = new PlanEffects(plan);
         List<Step> needed = plan.neededSteps();
         boolean sharedStateChanges = needed.stream()
                 .anyMatch(step -> effects.of(step).changesSharedState()

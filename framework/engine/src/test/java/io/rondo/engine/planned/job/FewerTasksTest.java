@@ -108,8 +108,8 @@ class FewerTasksTest {
         Input<Long, Sale> sales = new Input<>(List.of("in"), UNREAD, Long.class, Sale.class);
         JobPlan plan = Plans.define((all, args) -> steps.apply(all.read(sales)).write(Text.table("out")), List.of());
         FileSlice file = new FileSlice("file:/in", "", 0, megabytes << 20, megabytes << 20, List.of());
-        JobSizes sizes =
-                SizeEstimates.of(plan, List.of(List.of(new InputSplit(0, List.of(file)))), reducers, 0, 0, List.of());
+        JobSizes sizes = SizeEstimates.of(
+                new StatefulSteps(plan), List.of(List.of(new InputSplit(0, List.of(file)))), reducers, 0, 0, List.of());
         List<Stage> stages = PhysicalPlanner.plan(
                         plan, new FewerTasks(plan, new Layouts(plan, List.of()), reducers).partitions(sizes))
                 .stages();
