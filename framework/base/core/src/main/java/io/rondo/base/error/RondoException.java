@@ -44,6 +44,10 @@ public final class RondoException extends RuntimeException {
         return new RondoException(ErrorKind.USER, code, message);
     }
 
+    public static RondoException user(String code, String message, Throwable cause) {
+        return new RondoException(ErrorKind.USER, code, message, cause);
+    }
+
     public static RondoException retryable(String code, String message) {
         return new RondoException(ErrorKind.RETRYABLE, code, message);
     }

@@ -1,7 +1,6 @@
 package io.rondo.engine.executed.attempt;
 
 import io.rondo.api.Emitter;
-import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.batch.Column;
@@ -162,7 +161,7 @@ public final class CheckedEmitter<K, V> implements Emitter<K, V> {
     private static RondoException notSerialisable(AttemptState attempt, String key, String value, Throwable e) {
         String start = "A record that was emitted cannot be written: its key is " + key + ", its value " + value + ". ";
         return new Advice(start + e.getClass().getName() + ": ", "")
-                .on(new RondoException(ErrorKind.USER, "not-serialisable", start + attempt.describe(e), e));
+                .on(RondoException.user("not-serialisable", start + attempt.describe(e), e));
     }
 
     private static String kind(Object object) {

@@ -1,6 +1,5 @@
 package io.rondo.engine.executed.sampling;
 
-import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.shuffle.KeyRanges;
 import io.rondo.engine.data.shuffle.KeySample;
@@ -134,8 +133,7 @@ public final class KeySampler {
     }
 
     private RondoException failed(Throwable e) {
-        return new RondoException(
-                ErrorKind.USER,
+        return RondoException.user(
                 "sampling-failed",
                 "The mapper failed on a sample of the input, which is read to choose the key ranges: " + e + ". Input: "
                         + context.input()

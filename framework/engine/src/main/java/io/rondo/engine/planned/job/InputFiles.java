@@ -1,6 +1,5 @@
 package io.rondo.engine.planned.job;
 
-import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.Storage;
@@ -132,8 +131,7 @@ final class InputFiles {
             }
         }
         if (matching.isEmpty() && !mayBeEmpty(path) && !matchesHidden(path)) {
-            throw new RondoException(
-                    ErrorKind.USER,
+            throw RondoException.user(
                     "input-missing",
                     GlobPattern.wildcard(path) >= 0
                             ? "No file matches the input " + path + "."

@@ -8,7 +8,6 @@ import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
-import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.Storage;
@@ -158,10 +157,9 @@ final class InputSplitter {
         try (files) {
             return question.get();
         } catch (ConnectorFailure e) {
-            throw new RondoException(ErrorKind.USER, "input-unreadable", "Cannot read " + e.getMessage(), e);
+            throw RondoException.user("input-unreadable", "Cannot read " + e.getMessage(), e);
         } catch (LinkageError e) {
-            throw new RondoException(
-                    ErrorKind.USER,
+            throw RondoException.user(
                     "input-unreadable",
                     "Cannot read " + source.name() + ": "
                             + MissingClass.advice(e).orElseGet(e::toString),
@@ -207,7 +205,7 @@ final class InputSplitter {
 
     static RondoException unreadable(String path, IOException e) {
         String message = e instanceof UnreadableInput ? e.getMessage() : "The input " + path + " cannot be read: " + e;
-        return new RondoException(ErrorKind.USER, "input-unreadable", message, e);
+        return RondoException.user("input-unreadable", message, e);
     }
 
     private void add(Packer packer, Found found, InputFormat<?, ?> format, Optional<String> compression, boolean uncut)

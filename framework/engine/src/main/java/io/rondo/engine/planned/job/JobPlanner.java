@@ -8,7 +8,6 @@ import io.rondo.api.codec.NoCodecException;
 import io.rondo.api.io.IncrementalSource;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
-import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.codec.IgnoredCode;
@@ -294,8 +293,7 @@ public final class JobPlanner {
     }
 
     private static RondoException unusable(String output, IOException e) {
-        return new RondoException(
-                ErrorKind.USER, "output-unusable", "The output " + output + " cannot be used: " + e, e);
+        return RondoException.user("output-unusable", "The output " + output + " cannot be used: " + e, e);
     }
 
     /** @param news of each incremental input */
@@ -544,8 +542,8 @@ public final class JobPlanner {
                 .findFirst()
                 .map(frame -> " at " + frame)
                 .orElse("");
-        return new RondoException(
-                ErrorKind.USER, "define-failed", "The program " + own + " cannot be defined" + where + ": " + why, e);
+        return RondoException.user(
+                "define-failed", "The program " + own + " cannot be defined" + where + ": " + why, e);
     }
 
     /** Checks where the outputs are, and returns what the listener says of them. */
@@ -601,10 +599,9 @@ public final class JobPlanner {
         try (files) {
             question.run();
         } catch (ConnectorFailure e) {
-            throw new RondoException(ErrorKind.USER, "output-unusable", "Cannot write " + e.getMessage(), e);
+            throw RondoException.user("output-unusable", "Cannot write " + e.getMessage(), e);
         } catch (LinkageError e) {
-            throw new RondoException(
-                    ErrorKind.USER,
+            throw RondoException.user(
                     "output-unusable",
                     "Cannot write to a sink: " + MissingClass.advice(e).orElseGet(e::toString),
                     e);

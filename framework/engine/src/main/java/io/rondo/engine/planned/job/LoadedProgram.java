@@ -87,8 +87,7 @@ public record LoadedProgram(Program program, URLClassLoader loader) implements A
     }
 
     private static RondoException corrupt(Path jar, IOException e) {
-        return new RondoException(
-                io.rondo.base.error.ErrorKind.USER,
+        return RondoException.user(
                 "jar-corrupt",
                 "The file " + jar + " is not a readable jar (" + e.getMessage() + "). Build it again.",
                 e);

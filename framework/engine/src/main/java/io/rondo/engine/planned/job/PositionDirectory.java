@@ -2,7 +2,6 @@ package io.rondo.engine.planned.job;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
-import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.ShellWords;
 import io.rondo.engine.data.disk.LocalStorage;
@@ -77,8 +76,7 @@ public final class PositionDirectory {
         try {
             return content(storage, named(located(), BucketLayout.SUCCESS).orElseThrow(() -> new EOFException(uri)));
         } catch (IOException | RondoException e) {
-            throw new RondoException(
-                    ErrorKind.USER, "position-moved", this + " has changed while it was read. Run the job again.", e);
+            throw RondoException.user("position-moved", this + " has changed while it was read. Run the job again.", e);
         }
     }
 
@@ -290,7 +288,6 @@ public final class PositionDirectory {
     }
 
     private RondoException failed(IOException e) {
-        return new RondoException(
-                ErrorKind.USER, "position-unusable", "The position " + this + " cannot be used: " + e, e);
+        return RondoException.user("position-unusable", "The position " + this + " cannot be used: " + e, e);
     }
 }
