@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
  * The codec of types that map to whole numbers of one to eight bytes. They are big-endian with a flipped sign bit, so
  * that unsigned bytes have the order of the numbers.
  */
-record NumberCodec<T>(String name, int fixedLength, ToLongFunction<T> toLong, LongFunction<T> fromLong)
+public record NumberCodec<T>(String name, int fixedLength, ToLongFunction<T> toLong, LongFunction<T> fromLong)
         implements Codec<T> {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
@@ -76,12 +76,12 @@ record NumberCodec<T>(String name, int fixedLength, ToLongFunction<T> toLong, Lo
     }
 
     /** Maps doubles to longs in the same order: negative numbers have all bits flipped. */
-    static long sortable(double value) {
+    public static long sortable(double value) {
         long bits = Double.doubleToLongBits(value);
         return bits ^ (bits >> 63 & Long.MAX_VALUE);
     }
 
-    static double unsortable(long sortable) {
+    public static double unsortable(long sortable) {
         return Double.longBitsToDouble(sortable ^ (sortable >> 63 & Long.MAX_VALUE));
     }
 }

@@ -1,6 +1,7 @@
 package io.rondo.engine.executed.table;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.codec.NumberCodec;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
@@ -154,8 +155,7 @@ final class TopTable extends GroupTable {
 
     /** A long that has the order of a rank, which is not null. */
     private long score(long rank) {
-        long bits = doubles ? Double.doubleToLongBits(Double.longBitsToDouble(rank)) : rank;
-        return doubles ? bits ^ (bits >> (Long.SIZE - 1) & Long.MAX_VALUE) : bits;
+        return doubles ? NumberCodec.sortable(Double.longBitsToDouble(rank)) : rank;
     }
 
     /** Brings the last place of each candidate's group into the cache, and then the rank that it has to beat. */

@@ -5,6 +5,7 @@ import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.FunctionCodec;
+import io.rondo.engine.data.codec.NumberCodec;
 import io.rondo.engine.data.loop.ColumnFold;
 import io.rondo.engine.data.loop.StateRows;
 import io.rondo.plan.bytes.ByteInput;
@@ -180,7 +181,7 @@ final class Numbers extends KeptValues {
         int from = 0;
         int to = inTail;
         for (int rounds = 0; to - from > SORTED_AT_ONCE && rounds < MAX_ROUNDS; rounds++) {
-            long pivot = RadixSelect.sortable(tail[(from + to) >>> 1]);
+            long pivot = NumberCodec.sortable(tail[(from + to) >>> 1]);
             int below = moveToFront(from, to, pivot - 1);
             if (rank < below) {
                 to = below;
@@ -211,7 +212,7 @@ final class Numbers extends KeptValues {
             double number = tail[i];
             tail[i] = tail[end];
             tail[end] = number;
-            end += RadixSelect.sortable(number) <= bound ? 1 : 0;
+            end += NumberCodec.sortable(number) <= bound ? 1 : 0;
         }
         return end;
     }

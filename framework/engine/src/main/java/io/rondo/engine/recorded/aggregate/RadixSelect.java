@@ -1,5 +1,6 @@
 package io.rondo.engine.recorded.aggregate;
 
+import io.rondo.engine.data.codec.NumberCodec;
 import java.util.Arrays;
 
 /**
@@ -23,20 +24,10 @@ final class RadixSelect {
         this.rank = rank;
     }
 
-    /** A long that has the order of its double. */
-    static long sortable(double number) {
-        return flipNegative(Double.doubleToLongBits(number));
-    }
-
-    /** Its own inverse. */
-    private static long flipNegative(long bits) {
-        return bits ^ (bits >> (Long.SIZE - 1) & Long.MAX_VALUE);
-    }
-
     /** Takes the first numbers of an array. Each pass must be given all numbers, in any order. */
     void count(double[] numbers, int length) {
         for (int i = 0; i < length; i++) {
-            long digits = (sortable(numbers[i]) ^ Long.MIN_VALUE) >>> shift;
+            long digits = (NumberCodec.sortable(numbers[i]) ^ Long.MIN_VALUE) >>> shift;
             if (digits >>> DIGIT_BITS == prefix) {
                 counts[(int) digits & (counts.length - 1)]++;
             }
@@ -55,6 +46,6 @@ final class RadixSelect {
 
     /** To be called after the last pass. */
     double result() {
-        return Double.longBitsToDouble(flipNegative(prefix ^ Long.MIN_VALUE));
+        return NumberCodec.unsortable(prefix ^ Long.MIN_VALUE);
     }
 }
