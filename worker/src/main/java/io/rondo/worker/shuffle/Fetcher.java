@@ -33,6 +33,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.slf4j.Logger;
@@ -45,12 +46,17 @@ import org.slf4j.LoggerFactory;
  * <p>While maps still run, it waits until half of the outputs that it lacks are there, and fetches these. Most bytes thus
  * move before the last map ends, and yet each worker is asked only a few times.
  *
+ * <p>A visit ends when its outputs move, as they do when the master gives up a silent worker: see {@link LocationWatch}.
+ *
  * <p>If a segment is damaged or a fetch keeps failing, the fetcher reports it to the master and waits for the map's next location; the reducer
  * does not fail. Segments that are read in place are verified only during the merge, see {@link #reportDamagedOutputs}.
  */
 public final class Fetcher implements ShuffleReader {
     private static final Logger LOG = LoggerFactory.getLogger(Fetcher.class);
     private static final int MAX_CONCURRENT = 4;
+
+    /** Visits that end sooner cost the master nothing. */
+    private static final long UNWATCHED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final JobMasterClient master;
     private final JobLocations known;
@@ -135,7 +141,7 @@ public final class Fetcher implements ShuffleReader {
                 if (ready.size() == missing.cardinality()) {
                     receiver.memory().mapsDone();
                 }
-                visitAll(plan(ready));
+                visitAll(plan(ready), seen);
                 reportProgress();
             }
             return Arrays.stream(segments).filter(Objects::nonNull).toList();
@@ -163,28 +169,38 @@ public final class Fetcher implements ShuffleReader {
         }
 
         /** A visit that has more to ask goes to the end of the queue, so that a busy worker holds up no other. */
-        private void visitAll(List<WorkerVisit> visits) throws IOException, InterruptedException {
-            if (visits.size() > 1 && threads == null) {
+        private void visitAll(List<WorkerVisit> visits, long seen) throws IOException, InterruptedException {
+            // If this task's own worker is lost, so is the task.
+            boolean remote =
+                    visits.stream().anyMatch(visit -> !visit.last().worker().equals(worker));
+            if (remote && threads == null) {
                 threads = Executors.newFixedThreadPool(MAX_CONCURRENT, new DaemonThreads("fetch"));
             }
-            CompletionService<WorkerVisit> asked =
-                    new ExecutorCompletionService<>(visits.size() > 1 ? threads : Runnable::run);
+            CompletionService<WorkerVisit> asked = new ExecutorCompletionService<>(remote ? threads : Runnable::run);
+            long watchFrom = System.nanoTime() + UNWATCHED_NANOS;
             int open = visits.size();
             visits.forEach(visit -> asked.submit(visit::ask));
-            while (open > 0) {
-                WorkerVisit visit = result(asked.take());
-                if (visit.isOver()) {
-                    settle(visit);
-                    open--;
-                } else {
-                    asked.submit(visit::ask);
+            try (LocationWatch watch = new LocationWatch(master, locations, seen, visits)) {
+                while (open > 0) {
+                    Future<WorkerVisit> answered = asked.poll(watchFrom - System.nanoTime(), TimeUnit.NANOSECONDS);
+                    if (answered == null) {
+                        watch.start();
+                        answered = asked.take();
+                    }
+                    WorkerVisit visit = result(answered);
+                    if (visit.isOver()) {
+                        settle(visit);
+                        open--;
+                    } else {
+                        asked.submit(visit::ask);
+                    }
+                    reportProgress();
                 }
-                reportProgress();
             }
         }
 
         private void settle(WorkerVisit visit) {
-            visit.maps().forEach(map -> missing.clear(map.attempt().task()));
+            visit.settled().forEach(map -> missing.clear(map.attempt().task()));
             visit.fetched.forEach(this::take);
             for (WorkerVisit.Missed missed : visit.missed) {
                 MapLocation map = missed.map();

@@ -130,6 +130,12 @@ public final class StageLocations {
         }
     }
 
+    /** Whether the master's latest word is that an output is lost, or is elsewhere. */
+    synchronized boolean hasMoved(MapLocation location) {
+        int map = location.attempt().task();
+        return !located.get(map) || !maps[map].equals(location);
+    }
+
     /** Whether a choice has left the stage without tasks. */
     synchronized boolean skipped() {
         return skipped;

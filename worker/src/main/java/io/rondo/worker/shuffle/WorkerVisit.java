@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Gets a reducer's segments from one worker, and verifies them as they arrive. That takes one request, unless the worker is
- * busy or fails. For one thread at a time.
+ * busy or fails. For one thread at a time, but any thread may {@link #leave}.
  */
 final class WorkerVisit {
     private static final int MAX_TRIES = 3;
@@ -44,7 +44,7 @@ final class WorkerVisit {
     /** @param certain whether the output is damaged or missing on the worker's disk */
     record Missed(MapLocation map, String reason, boolean certain) {}
 
-    /** A map that is neither here nor in {@link #missed} at the end has an empty segment. */
+    /** A {@linkplain #settled settled} map that is neither here nor in {@link #missed} has an empty segment. */
     final List<Fetched> fetched = new ArrayList<>();
 
     final List<Missed> missed = new ArrayList<>();
@@ -67,6 +67,10 @@ final class WorkerVisit {
     /** Whether a worker of 0.5.0 has listed its segments in this try, so that a failure concerns only one of them. */
     private boolean listed;
 
+    // This object's lock guards these two. The thread is null between requests.
+    private Thread asking;
+    private boolean left;
+
     /** @param maps of one worker, in the order of their tasks */
     WorkerVisit(
             List<MapLocation> maps,
@@ -84,16 +88,61 @@ final class WorkerVisit {
         this.worker = maps.get(0).worker();
     }
 
-    List<MapLocation> maps() {
-        return maps;
+    /** All maps, unless the visit was left. */
+    List<MapLocation> settled() {
+        return maps.subList(0, next);
     }
 
-    boolean isOver() {
-        return next == maps.size();
+    /** The output that the visit lacks until its end. For any thread. */
+    MapLocation last() {
+        return maps.get(maps.size() - 1);
+    }
+
+    synchronized boolean isOver() {
+        return left || next == maps.size();
+    }
+
+    /** Ends the visit, and breaks off its request. What has arrived whole is kept. */
+    synchronized void leave() {
+        left = true;
+        if (asking != null) {
+            asking.interrupt();
+        }
     }
 
     /** Asks once for what is left, and returns this visit. Throws an IOException only if this process cannot store a segment. */
     WorkerVisit ask() throws IOException, InterruptedException {
+        try {
+            if (beginRequest()) {
+                request();
+            }
+        } catch (InterruptedException e) {
+            if (!hasLeft()) {
+                throw e;
+            }
+        } finally {
+            endRequest();
+        }
+        return this;
+    }
+
+    private synchronized boolean beginRequest() {
+        asking = Thread.currentThread();
+        return !left;
+    }
+
+    private synchronized boolean hasLeft() {
+        return left;
+    }
+
+    private synchronized void endRequest() {
+        asking = null;
+        if (left) {
+            Thread.interrupted();
+        }
+    }
+
+    private void request() throws IOException, InterruptedException {
         TimeUnit.NANOSECONDS.sleep(AFTER_FAILURE.nanos(failures) + WHILE_BUSY.nanos(deferrals));
         int first = next;
         listed = false;
@@ -120,7 +169,6 @@ final class WorkerVisit {
         if (Thread.interrupted()) {
             throw new InterruptedException(); // what has failed is not the worker's fault
         }
-        return this;
     }
 
     private void giveUp(int end, Exception cause) {

@@ -11,8 +11,11 @@ import io.rondo.base.rpc.InProcessNetwork;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcServices;
 import io.rondo.base.security.Secrets;
+import io.rondo.base.transfer.BulkClient;
+import io.rondo.base.transfer.BulkHandler;
 import io.rondo.base.transfer.BulkNetwork;
 import io.rondo.base.transfer.BulkServer;
+import io.rondo.base.transfer.BulkWriter;
 import io.rondo.base.transfer.InProcessBulkNetwork;
 import io.rondo.base.transfer.TcpBulkNetwork;
 import io.rondo.engine.data.codec.Codecs;
@@ -36,9 +39,15 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocations;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.testing.Conditions;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.RandomAccessFile;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,6 +57,9 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -72,12 +84,16 @@ class FetcherTest {
     private final ShuffleShape<String, Long> shape = new ShuffleShape<>(
             Codecs.key(String.class), Codecs.value(Long.class), Optional.empty(), Optional.empty(), List.of(), 2);
     private volatile MapLocations locations = new MapLocations(0, false, List.of());
+    private final AtomicInteger asked = new AtomicInteger();
     private JobMasterClient master;
 
     @BeforeEach
     void serve() {
         RpcServices services = new RpcServices();
-        services.on(WorkerProtocol.LOCATE_MAPS, (asked, caller) -> CompletableFuture.completedFuture(locations));
+        services.on(WorkerProtocol.LOCATE_MAPS, (request, caller) -> {
+            asked.incrementAndGet();
+            return CompletableFuture.completedFuture(locations);
+        });
         master = new JobMasterClient(
                 List.of(rpc.serve(new Address("in-process", 0), services).address()), rpc);
     }
@@ -246,6 +262,129 @@ class FetcherTest {
         }
         assertEquals(1, reports.size());
         assertEquals(dead.map, ((Report.FetchFailed) reports.get(0)).map());
+    }
+
+    /** The fetch's own tries would take longer than the test may. */
+    @Test
+    void aWorkerThatNeverAnswersIsLeftWhenItsOutputMoves() throws Exception {
+        Holder again = new Holder("b", 0, 1);
+        try (TcpBulkNetwork tcp = new TcpBulkNetwork(PeerRole.WORKER, Secrets.none());
+                ServerSocket frozen = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+                BulkServer sound = tcp.serve(new Address("127.0.0.1", 0), again.outputs);
+                Fetcher fetcher = fetcher(tcp, new MapOutputService(), MUCH, false)) {
+            locate(new MapLocation(new Holder("a", 0, 0).map, "a", "host", "127.0.0.1:" + frozen.getLocalPort()));
+            FutureTask<?> fetch = inBackground(fetcher, 1);
+            try (Socket waiting = frozen.accept()) {
+                locate(new MapLocation(again.map, "b", "host", sound.address().toString()));
+                fetch.get();
+                waiting.getInputStream().readAllBytes(); // ends only if the reducer has hung up
+            }
+        }
+        assertEquals(List.of(), reports);
+    }
+
+    /** There are more of them than a fetcher visits at a time. */
+    @Test
+    void workersThatFallSilentInAStreamAreLeftWhenTheirOutputsMove() throws Exception {
+        List<MapLocation> before = new ArrayList<>();
+        List<MapLocation> after = new ArrayList<>();
+        for (int i = 0; i < 6; i++) {
+            before.add(new Holder("frozen-" + i, i, 0).location());
+            after.add(new Holder("sound-" + i, i, 1).location());
+        }
+        Freezing network = new Freezing(before);
+        locate(before.toArray(MapLocation[]::new));
+        try (Fetcher fetcher = fetcher(network, new MapOutputService(), MUCH, false)) {
+            FutureTask<?> fetch = inBackground(fetcher, 6);
+            network.silent.await();
+            locate(after.toArray(MapLocation[]::new));
+            fetch.get();
+        }
+        assertEquals(List.of(), reports);
+    }
+
+    @Test
+    void aSlowWorkerIsNotLeftWhileItHoldsTheOutput() throws Exception {
+        MapLocation slow = new Holder("slow", 0, 0).location();
+        Freezing network = new Freezing(List.of(slow));
+        locate(slow);
+        try (Fetcher fetcher = fetcher(network, new MapOutputService(), MUCH, false)) {
+            FutureTask<?> fetch = inBackground(fetcher, 1);
+            Conditions.until("the reducer follows the master's log", () -> asked.get() > 3);
+            network.thawed.countDown();
+            fetch.get();
+        }
+        assertEquals(1, network.streams.get());
+    }
+
+    private FutureTask<?> inBackground(Fetcher fetcher, int maps) {
+        FutureTask<?> fetch = new FutureTask<>(() -> {
+            fetches(fetcher, maps);
+            return null;
+        });
+        new Thread(fetch).start();
+        return fetch;
+    }
+
+    /** The answers of some workers stop in the middle of a segment. */
+    private final class Freezing implements BulkNetwork {
+        final CountDownLatch silent = new CountDownLatch(1);
+        final CountDownLatch thawed = new CountDownLatch(1);
+        final AtomicInteger streams = new AtomicInteger();
+        private final List<String> frozen;
+
+        Freezing(List<MapLocation> frozen) {
+            this.frozen = frozen.stream().map(MapLocation::bulk).toList();
+        }
+
+        @Override
+        public BulkClient client(Address peer) {
+            BulkClient real = bulk.client(peer);
+            return !frozen.contains(peer.toString())
+                    ? real
+                    : new BulkClient() {
+                        @Override
+                        public InputStream read(byte[] request) throws IOException {
+                            streams.incrementAndGet();
+                            return stopping(real.read(request));
+                        }
+
+                        @Override
+                        public BulkWriter write(byte[] request) throws IOException {
+                            return real.write(request);
+                        }
+                    };
+        }
+
+        private InputStream stopping(InputStream answer) {
+            return new FilterInputStream(answer) {
+                private int passed;
+
+                @Override
+                public int read(byte[] target, int offset, int length) throws IOException {
+                    try {
+                        if (passed > 10_000) {
+                            silent.countDown();
+                            thawed.await();
+                        }
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                        throw new InterruptedIOException();
+                    }
+                    int count = super.read(target, offset, Math.min(length, 1_000));
+                    passed += count;
+                    return count;
+                }
+            };
+        }
+
+        @Override
+        public BulkServer serve(Address bind, BulkHandler handler) {
+            return bulk.serve(bind, handler);
+        }
+
+        @Override
+        public void close() {}
     }
 
     private static void flipBit(MapOutput output, long at) throws IOException {
