@@ -10,6 +10,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.FailedFetch;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobWait;
+import io.rondo.jobmaster.client.protocol.LostWorkers;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageProfile;
 import io.rondo.jobmaster.client.protocol.Timeline;
@@ -27,7 +28,7 @@ import java.util.stream.Collectors;
  * Why a job took as long as it did, and what to change.
  *
  * @param summary where the time went, in sentences
- * @param findings the costliest first, after a worker that could not be reached, which makes the other tasks look slow; empty for a healthy job
+ * @param findings the costliest first, after a worker that was lost or could not be reached, which makes the other tasks look slow; empty for a healthy job
  */
 public record Diagnosis(String summary, List<Finding> findings) {
     /** Starting a process can take so long, so less is not worth a finding. */
@@ -38,6 +39,11 @@ public record Diagnosis(String summary, List<Finding> findings) {
 
     /** Shorter tasks queue at their workers, so their number says nothing about slots. */
     private static final long SLOT_FILLING_MILLIS = 200;
+
+    private static final Set<Cause> OF_ABSENT_WORKERS = Set.of(Cause.UNREACHABLE_WORKER, Cause.LOST_WORKER);
+
+    /** How tasks look that wait for a lost worker. */
+    private static final Set<Cause> LIKE_WAITING = Set.of(Cause.SLOW_TASK, Cause.SLOW_WORKER);
 
     /** Explains a finished job, or a running one so far. */
     public static Diagnosis of(JobProfile job) {
@@ -51,6 +57,10 @@ public record Diagnosis(String summary, List<Finding> findings) {
                             job.timeline().peak())
                     .findings());
         }
+        job.lost().ifPresent(lost -> {
+            all.removeIf(finding -> LIKE_WAITING.contains(finding.cause()) && finding.millis() <= lost.millis());
+            all.add(lostWorkers(lost));
+        });
         return new Diagnosis(
                 presentStage(job) + summary(job) + presentWait(job.status().waiting()),
                 all.stream()
@@ -61,7 +71,7 @@ public record Diagnosis(String summary, List<Finding> findings) {
                         .map(finding -> withSettings(finding, job.submission().shownSettings()))
                         .filter(finding -> finding.cause() == Cause.STUCK_STAGE
                                 || finding.millis() >= Math.max(MIN_MILLIS, MIN_SHARE * job.millis()))
-                        .sorted(Comparator.comparing((Finding finding) -> finding.cause() == Cause.UNREACHABLE_WORKER)
+                        .sorted(Comparator.comparing((Finding finding) -> OF_ABSENT_WORKERS.contains(finding.cause()))
                                 .thenComparingLong(Finding::millis)
                                 .reversed())
                         .toList());
@@ -174,6 +184,17 @@ public record Diagnosis(String summary, List<Finding> findings) {
                 "");
     }
 
+    private static Finding lostWorkers(LostWorkers lost) {
+        return new Finding(
+                Cause.LOST_WORKER,
+                lost.millis(),
+                "The master heard nothing more from " + lost.text() + ", and gave up the work of "
+                        + count(lost.attempts(), "attempt") + ". Tasks that needed it had to wait.",
+                "Look in the worker's log and on its machine for a crash, a long pause or a network fault."
+                        + " A worker counts as lost after rondo.worker-timeout.",
+                "");
+    }
+
     private static Optional<Finding> commit(JobProfile job) {
         if (!Set.of(JobState.PREPARING, JobState.COMMITTING, JobState.SUCCEEDED)
                 .contains(job.status().state())) {
@@ -216,6 +237,7 @@ public record Diagnosis(String summary, List<Finding> findings) {
         if (wasted > 0) {
             text.append(" " + count(wasted, "attempt") + " failed or got lost.");
         }
+        job.lost().ifPresent(lost -> text.append(" The master gave up " + lost.text() + "."));
         return text.toString();
     }
 }

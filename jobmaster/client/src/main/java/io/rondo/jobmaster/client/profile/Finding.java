@@ -23,7 +23,8 @@ public record Finding(Cause cause, long millis, String evidence, String advice, 
         SLOW_COMMIT("A slow commit"),
         UNREACHABLE_WORKER("A worker that tasks could not reach"),
         IDLE_CORES("Idle cores"),
-        STUCK_STAGE("A stage without a finished task");
+        STUCK_STAGE("A stage without a finished task"),
+        LOST_WORKER("A lost worker");
 
         private final String title;
 

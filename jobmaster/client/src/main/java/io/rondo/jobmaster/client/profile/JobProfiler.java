@@ -7,6 +7,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.FailedFetch;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.LostWorkers;
 import io.rondo.jobmaster.client.protocol.StageProfile;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ public final class JobProfiler {
 
     private AttemptRun firstFailure;
     private JobProfile.Unfetched unfetched;
+    private LostWorkers lost;
 
     /** @param now in ms since 1970; ignored for a finished job */
     public JobProfiler(JobStatus status, JobSubmission submission, long now) {
@@ -73,13 +75,26 @@ public final class JobProfiler {
                     && FailedFetch.sidesIn(attempt.message()).isPresent()) {
                 addUnfetched(attempt, task.get(task.size() - 1));
             }
+            LostWorkers.of(attempt).ifPresent(worker -> addLost(worker, attempt, task.get(task.size() - 1), ready));
         }
     }
 
-    private void addUnfetched(AttemptRun lost, AttemptRun last) {
-        long repeated = last.outcome() == Outcome.SUCCEEDED ? last.ended() : end;
-        JobProfile.Unfetched one = new JobProfile.Unfetched(1, lost.message(), Math.max(0, repeated - lost.ended()));
+    private void addUnfetched(AttemptRun map, AttemptRun last) {
+        JobProfile.Unfetched one = new JobProfile.Unfetched(1, map.message(), untilRepeated(map, last));
         unfetched = unfetched == null ? one : unfetched.plus(one);
+    }
+
+    /** The time of a running attempt includes its worker's silence. */
+    private void addLost(String worker, AttemptRun attempt, AttemptRun last, long ready) {
+        long millis = attempt.outcome() == Outcome.LOST
+                ? Math.max(0, attempt.ended() - Math.max(ready, attempt.started()))
+                : untilRepeated(attempt, last);
+        LostWorkers one = new LostWorkers(List.of(worker), 1, millis);
+        lost = lost == null ? one : lost.plus(one);
+    }
+
+    private long untilRepeated(AttemptRun map, AttemptRun last) {
+        return Math.max(0, (last.outcome() == Outcome.SUCCEEDED ? last.ended() : end) - map.ended());
     }
 
     private StageProfiler open(int position) {
@@ -118,7 +133,8 @@ public final class JobProfiler {
                 List.copyOf(stages),
                 timeline.build(slowest),
                 Optional.ofNullable(firstFailure),
-                Optional.ofNullable(unfetched));
+                Optional.ofNullable(unfetched),
+                Optional.ofNullable(lost));
     }
 
     /** Tasks do not wait for slots while their job reserves its outputs or aborts. */

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param stages in the order of the submission
  * @param firstFailure the attempt that failed first, even if its task succeeded later
  * @param unfetched empty if all map outputs could be fetched
+ * @param lost empty if the job has lost nothing with a worker
  */
 public record JobProfile(
         JobStatus status,
@@ -19,7 +20,8 @@ public record JobProfile(
         List<StageProfile> stages,
         Timeline timeline,
         Optional<AttemptRun> firstFailure,
-        Optional<Unfetched> unfetched) {
+        Optional<Unfetched> unfetched,
+        Optional<LostWorkers> lost) {
     /**
      * The map outputs that were given up, since their worker could not be reached.
      *
@@ -40,7 +42,7 @@ public record JobProfile(
             List<StageProfile> stages,
             Timeline timeline,
             Optional<AttemptRun> firstFailure) {
-        this(status, submission, millis, stages, timeline, firstFailure, Optional.empty());
+        this(status, submission, millis, stages, timeline, firstFailure, Optional.empty(), Optional.empty());
     }
 
     /** The submission's stage with this number; empty for commit work. */

@@ -11,6 +11,7 @@ import io.rondo.jobmaster.client.profile.PlayedJob.Cost;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.AttemptRun.Outcome;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.jobmaster.client.protocol.LostWorkers;
 import io.rondo.testing.Rounds;
 import java.util.List;
 import java.util.Map;
@@ -207,6 +208,10 @@ class DiagnosisTest {
         assertTrue(advice(job.setting("rondo.split-size", "64m")).startsWith("Use fewer tasks"));
     }
 
+    private static String evidence(PlayedJob job) {
+        return Diagnosis.of(job.profile(JobState.SUCCEEDED)).findings().get(0).evidence();
+    }
+
     private static String advice(PlayedJob job) {
         return Diagnosis.of(job.profile(JobState.SUCCEEDED)).findings().get(0).advice();
     }
@@ -269,6 +274,22 @@ class DiagnosisTest {
         PlayedJob job = new PlayedJob(1, 0).attempt(MAP, 0, 0, Outcome.OUTPUT_LOST, 0, USUAL);
         assertHealthy(job);
         assertOnly(Cause.WASTED_ATTEMPTS, "1 attempt ", job.attempt(MAP, 0, 1, Outcome.SUCCEEDED, 5_000, USUAL));
+    }
+
+    @Test
+    void aLostWorkerComesFirstAndTheTasksThatWaitedForItAreNotBlamed() {
+        for (String message : List.of(LostWorkers.message("worker-1"), "its worker is gone")) {
+            Cost quick = new Cost(500, SPLIT);
+            PlayedJob job = new PlayedJob(2, 3)
+                    .attempt(MAP, 0, 0, Outcome.SUCCEEDED, 0, quick)
+                    .attempt(MAP, 1, 1, Outcome.OUTPUT_LOST, 0, quick, message)
+                    .attempt(MAP, 1, 0, Outcome.SUCCEEDED, 11_000, quick)
+                    .attempt(REDUCE, 0, 0, Outcome.SUCCEEDED, 500, new Cost(11_500, SPLIT))
+                    .attempt(REDUCE, 1, 0, Outcome.SUCCEEDED, 12_000, quick)
+                    .attempt(REDUCE, 2, 0, Outcome.SUCCEEDED, 12_500, quick);
+            assertEquals(List.of(Cause.LOST_WORKER, Cause.WAITING_FOR_SLOTS), causes(job, JobState.SUCCEEDED));
+            assertTrue(evidence(job).contains("from worker-1, and gave up the work of 1 attempt."));
+        }
     }
 
     @Test

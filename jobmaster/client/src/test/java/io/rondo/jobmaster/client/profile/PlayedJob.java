@@ -68,6 +68,10 @@ final class PlayedJob {
     }
 
     PlayedJob attempt(int stage, int task, int worker, Outcome outcome, long start, Cost cost) {
+        return attempt(stage, task, worker, outcome, start, cost, "");
+    }
+
+    PlayedJob attempt(int stage, int task, int worker, Outcome outcome, long start, Cost cost, String message) {
         List<AttemptRun> attempts =
                 tasks.computeIfAbsent(new AttemptId("j1-1", stage, task, 0), any -> new ArrayList<>());
         Map<String, Long> counters = new HashMap<>(cost.counters());
@@ -80,7 +84,7 @@ final class PlayedJob {
                 false,
                 SUBMITTED + start,
                 SUBMITTED + start + cost.millis(),
-                "",
+                message,
                 counters));
         end = Math.max(end, start + cost.millis());
         return this;

@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.server.core;
 
+import io.rondo.jobmaster.client.protocol.LostWorkers;
 import io.rondo.jobmaster.server.core.JobRecord.AttemptEnd;
 import io.rondo.jobmaster.server.core.JobRecord.AttemptEnded;
 import io.rondo.jobmaster.server.core.JobRecord.Draining;
@@ -70,14 +71,15 @@ final class WorkerExpiry {
                 .collect(Collectors.toCollection(TreeSet::new));
         Stream<JobRecord> attempts = gone.stream()
                 .flatMap(worker -> state.atWorkers().running(worker).stream())
-                .map(attempt -> new AttemptEnded(attempt.id(), AttemptEnd.LOST, "its worker is gone", now));
+                .map(attempt ->
+                        new AttemptEnded(attempt.id(), AttemptEnd.LOST, LostWorkers.message(attempt.worker()), now));
         Stream<JobRecord> outputs = state.neededStages()
                 .flatMap(
                         stage -> state.outputsAt(gone, stage).limit(Results.MAX_LOST)) // flatMap makes all of a stage's
                 .map(map -> new MapLost(
                         map.id().job(),
                         map.id().task(),
-                        "its worker is gone",
+                        LostWorkers.message(map.worker()),
                         false,
                         now,
                         map.id().stage()));

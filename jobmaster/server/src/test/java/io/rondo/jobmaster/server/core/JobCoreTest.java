@@ -673,6 +673,21 @@ class JobCoreTest {
         assertTrue(first.evidence().contains(told), first::evidence);
     }
 
+    @Test
+    void theDiagnosisNamesAWorkerThatWasGivenUp() {
+        String job = driver.submit(1, 2, "rondo:/out");
+        driver.join("w");
+        driver.report("w", done(map(job, 0, 0)));
+        while (driver.status(job).maps().done() > 0) {
+            driver.pass(500);
+        }
+
+        JobProfile profile = ((JobAttempts) driver.send(new JobCommand.AskAttempts(job))).profile();
+        Finding first = Diagnosis.of(profile).findings().get(0);
+        assertEquals(Finding.Cause.LOST_WORKER, first.cause());
+        assertTrue(first.evidence().contains("from w,"), first::evidence);
+    }
+
     private List<String> holders(String job) {
         List<String> holders = new ArrayList<>();
         driver.core
