@@ -25,6 +25,7 @@ import io.rondo.jobmaster.client.protocol.JobWait;
 import io.rondo.jobmaster.client.protocol.StageProfile;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -124,7 +125,8 @@ final class JobJson {
                 .with("code", failure.code())
                 .with("where", failure.where())
                 .with("attempt", failure.attempt())
-                .with("message", failure.message());
+                .with("message", failure.message())
+                .with("log", Objects.requireNonNullElse(failure.log(), ""));
     }
 
     /** The end of a workflow, with all its jobs and the outputs that they have left. */
