@@ -3,13 +3,11 @@ package io.rondo.cli;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
-import io.rondo.base.log.Warnings;
 import io.rondo.base.text.Json;
 import io.rondo.client.engine.ClusterEngine;
 import io.rondo.command.Actions;
 import io.rondo.command.ExitCode;
 import io.rondo.engine.recorded.CountedNotices;
-import io.rondo.engine.recorded.CountedWarnings;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
@@ -243,8 +241,7 @@ final class JobsCommand extends ClusterCommand {
 
     private ExitCode end(JobStatus end, JobClient jobs, boolean json) {
         List<OutputTarget> outputs = jobs.show(end.job()).submission().outputs();
-        CountedWarnings.of(end.counters()).forEach(Warnings::give);
-        CountedNotices.of(end.counters()).forEach(Warnings::notice);
+        CountedNotices.give(end.counters());
         print(json ? JobJson.job(end, outputs) : JobReport.ending(end, outputs));
         return JobReport.exitCode(end);
     }

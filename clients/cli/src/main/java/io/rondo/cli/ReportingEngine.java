@@ -11,7 +11,6 @@ import io.rondo.client.engine.TemporaryDirectory;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.RunIds;
 import io.rondo.engine.recorded.CountedNotices;
-import io.rondo.engine.recorded.CountedWarnings;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -116,8 +115,7 @@ final class ReportingEngine extends ForwardingEngine {
             job.display().end();
             running.remove(status.job());
             ended.add(new Ended(status, job.outputs()));
-            CountedWarnings.of(status.counters()).forEach(Warnings::give);
-            CountedNotices.of(status.counters()).forEach(Warnings::notice);
+            CountedNotices.give(status.counters());
             if (onCluster && status.state() == JobState.SUCCEEDED) {
                 master().ifPresent(jobs -> ShownTables.print(jobs, status));
             }

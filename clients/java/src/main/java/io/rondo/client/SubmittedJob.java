@@ -1,10 +1,8 @@
 package io.rondo.client;
 
 import io.rondo.base.error.RondoException;
-import io.rondo.base.log.Warnings;
 import io.rondo.client.engine.Engine;
 import io.rondo.engine.recorded.CountedNotices;
-import io.rondo.engine.recorded.CountedWarnings;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import java.time.Duration;
@@ -46,8 +44,7 @@ record SubmittedJob(Connection connection, String id) implements Job {
         if (status.state() != JobState.SUCCEEDED) {
             throw JobFailed.of(status);
         }
-        CountedWarnings.of(status.counters()).forEach(Warnings::give);
-        CountedNotices.of(status.counters()).forEach(Warnings::notice);
+        CountedNotices.give(status.counters());
         return new JobResult(id, status.counters());
     }
 

@@ -9,6 +9,7 @@ import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.lifecycle.FullHeap;
 import io.rondo.base.lifecycle.RepeatedTask;
+import io.rondo.base.log.Warnings;
 import io.rondo.base.security.Secrets;
 import io.rondo.base.time.Clock;
 import io.rondo.client.engine.Engine;
@@ -30,6 +31,7 @@ import io.rondo.jobmaster.client.submit.JobPreparation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -171,12 +173,26 @@ public final class EmbeddedEngine implements Engine {
     @Internal
     public PreparedJob prepare(JobRequest request, PlanningListener listener) {
         RunStart start = new RunStart(new RunSites(this::storage, settings, Clock.SYSTEM), lastStep);
+        noteIgnoredSettings(request.settings());
         JobSubmission submission = new JobPreparation(() -> cluster().store(), this::storage, paths)
                 .prepare(request.without(SettingKey.QUEUE), listener.andThen(start)); // it has no named queues
         return new PreparedJob(
                 submission.outputs(),
                 () -> outcomes.begin(runs.start(
                         start, submission, () -> cluster().protocols().jobs().submit(submission, SUBMIT_TIMEOUT))));
+    }
+
+    private static void noteIgnoredSettings(Map<String, String> job) {
+        if (job.containsKey(SettingKey.QUEUE.key())) {
+            Warnings.hint("rondo.queue has no effect without a cluster. Name the cluster with --cluster.");
+        }
+        if (job.containsKey(SettingKey.TASK_MEMORY.key())
+                && !job.containsKey(JobSubmission.HADOOP_JOB) // which derives it from its own settings
+                && !job.containsKey(SettingKey.TASK_JAVA_OPTIONS.key())
+                && !Settings.ofJob(SettingKey.JVM_PER_TASK, job).flag(SettingKey.JVM_PER_TASK)) {
+            Warnings.hint("rondo.task-memory has no effect on tasks that run in this process. Set its heap with"
+                    + " RONDO_HEAP_MB, or with -Xmx in an application.");
+        }
     }
 
     @Override

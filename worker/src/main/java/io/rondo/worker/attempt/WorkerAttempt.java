@@ -1,6 +1,7 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.api.Emitter;
+import io.rondo.base.config.JvmDefault;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
@@ -21,6 +22,7 @@ import io.rondo.engine.planned.job.ReplacedInput;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
+import io.rondo.engine.recorded.CounterLimits;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.AttemptId;
@@ -296,6 +298,11 @@ final class WorkerAttempt implements AttemptHost {
             counters.put("rondo.output-records", task.writtenRecords());
             manifest = services.keep(outputs.prepare(counters));
             counters.putAll(task.times()); // finishing the files may take most of the time
+        }
+        for (String difference : JvmDefault.differences(code.submission().settings())) {
+            if (CounterLimits.roomOfEngine(counters.keySet()) > 0) {
+                counters.put(difference, 1L);
+            }
         }
         code.pendingWarning().ifPresent(Warnings::give);
         task.conclude(counters);

@@ -109,6 +109,9 @@ public abstract class Command {
         try {
             CommandLine line = parse(options, args);
             json = line.hasOption(JSON);
+            if (line.hasOption("quiet")) {
+                Warnings.omitHints();
+            }
             if (json || printsResultOnly(line)) { // the code of a program may print too
                 System.setOut(System.err);
             }

@@ -1,5 +1,7 @@
 package io.rondo.engine.recorded;
 
+import io.rondo.base.config.JvmDefault;
+import io.rondo.base.log.Warnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +12,13 @@ public final class CountedNotices {
     public static final String EARLY_INPUT = "rondo.early-input-tasks";
 
     private CountedNotices() {}
+
+    /** Tells the submitter of the warnings, notices and hints among the counters of a job that has ended. */
+    public static void give(Map<String, Long> counters) {
+        CountedWarnings.of(counters).forEach(Warnings::give);
+        of(counters).forEach(Warnings::notice);
+        JvmDefault.notices(counters).forEach(Warnings::hint);
+    }
 
     /** The notices among the counters of a task or a job. */
     public static List<String> of(Map<String, Long> counters) {

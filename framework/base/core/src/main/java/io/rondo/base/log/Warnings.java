@@ -27,6 +27,8 @@ public final class Warnings {
 
     private static final Set<String> NOTICED = new LinkedHashSet<>();
 
+    private static volatile boolean quiet;
+
     private Warnings() {}
 
     /** A command prints each warning once. */
@@ -60,6 +62,18 @@ public final class Warnings {
         }
     }
 
+    /** A notice that a run which is right may get each time, so that a command leaves it out under {@code --quiet}. */
+    public static void hint(String message) {
+        if (!quiet) {
+            notice(message);
+        }
+    }
+
+    /** Leaves out the hints, until the command ends. */
+    public static void omitHints() {
+        quiet = true;
+    }
+
     private static synchronized boolean isNewNotice(String message) {
         return kept == null || ProcessLog.isOfDaemon() || NOTICED.size() >= MAX_KEPT || NOTICED.add(message);
     }
@@ -88,6 +102,7 @@ public final class Warnings {
 
     public static synchronized void endCommand() {
         kept = null;
+        quiet = false;
     }
 
     /** The warnings since the command began, in their order. */

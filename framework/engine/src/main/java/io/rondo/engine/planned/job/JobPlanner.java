@@ -36,6 +36,7 @@ import io.rondo.engine.planned.stage.ObjectSteps;
 import io.rondo.engine.planned.stage.PhysicalPlanner;
 import io.rondo.engine.planned.usage.ClockReads;
 import io.rondo.engine.planned.usage.CopiedConstants;
+import io.rondo.engine.planned.usage.JdkCalls;
 import io.rondo.engine.planned.usage.PlanEffects;
 import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.InputSplit;
@@ -117,7 +118,8 @@ public final class JobPlanner {
             Map<String, String> settings,
             List<PositionPiece> positions,
             List<ReplacedInput> replacedInputs,
-            List<StatefulSteps.Verdict> state) {
+            List<StatefulSteps.Verdict> state,
+            JdkCalls calls) {
         public JobPlan plan() {
             return graph.plan();
         }
@@ -379,7 +381,8 @@ public final class JobPlanner {
                 settings(plan, request.settings()),
                 positions,
                 replaced,
-                stateful.verdicts());
+                stateful.verdicts(),
+                new JdkCalls(request.program().program().getClass(), effects));
         checkSize(job);
         return job;
     }

@@ -23,6 +23,7 @@ import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
@@ -48,12 +49,32 @@ public final class ClockReads {
         new ClockReads(program).check();
     }
 
-    private void check() {
-        List<Callee> roots = Arrays.asList(
+    /** The program's methods that run while it is created and defined, with the initialisers of the classes that they use. */
+    static Set<Callee> definingMethods(Class<? extends Program> program) {
+        ClockReads reads = new ClockReads(program);
+        return CallGraph.reach(reads.roots(), method -> {
+            List<Callee> next = reads.search(method);
+            next.add(reads.calls.declared(method.owner(), CallGraph.INITIALISER, "()V"));
+            for (AbstractInsnNode instruction : method.code().instructions) {
+                if (instruction instanceof FieldInsnNode field && reads.isOwn(field.owner.replace('/', '.'))) {
+                    next.add(reads.target(
+                            method,
+                            new MethodInsnNode(Opcodes.INVOKESTATIC, field.owner, CallGraph.INITIALISER, "()V")));
+                }
+            }
+            return next;
+        });
+    }
+
+    private List<Callee> roots() {
+        return Arrays.asList(
                 calls.selected(program, "define", DEFINE),
                 calls.declared(program, "<init>", "()V"),
                 calls.declared(program, CallGraph.INITIALISER, "()V"));
-        Set<Callee> defining = CallGraph.reach(roots, this::search);
+    }
+
+    private void check() {
+        Set<Callee> defining = CallGraph.reach(roots(), this::search);
         readings.forEach((call, method) -> report(call, method, defining));
         if (calls.unreadable().isPresent()) {
             Warnings.notice(program.getName()
@@ -170,15 +191,19 @@ public final class ClockReads {
         return call.name.equals("<init>") ? uses.operand(call, 0) : Set.of(call);
     }
 
-    private void report(MethodInsnNode call, Callee method, Set<Callee> defining) {
+    static String shown(MethodInsnNode call) {
         String type = call.owner.substring(call.owner.lastIndexOf('/') + 1);
+        return (call.name.equals("<init>") ? "new " + type : type + "." + call.name) + "()";
+    }
+
+    private void report(MethodInsnNode call, Callee method, Set<Callee> defining) {
         String owner = method.owner().getName();
         Optional<String> line = ClassFile.of(method.owner()).flatMap(file -> file.lineOf(method.code(), call));
         String message =
                 (method.code().name.startsWith("<") ? "The initialiser of " + owner : owner + "." + method.code().name)
                         + line.map(" at "::concat).orElse("") + " reads the clock with "
-                        + (call.name.equals("<init>") ? "new " + type : type + "." + call.name)
-                        + "(). Tasks run that code again, and get other times. Use plan.startTime(), or a parameter from args.named(…).";
+                        + shown(call)
+                        + ". Tasks run that code again, and get other times. Use plan.startTime(), or a parameter from args.named(…).";
         if (mayBeUnused(method, call)
                 || isCoarse(method, call)
                 || LoggedTime.isOnlyLogged(calls, program, defining, method, call)) {

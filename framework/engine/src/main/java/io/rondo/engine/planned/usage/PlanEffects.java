@@ -1,6 +1,7 @@
 package io.rondo.engine.planned.usage;
 
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.planned.usage.code.Callee;
 import io.rondo.engine.planned.usage.code.KnownClasses;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
@@ -69,6 +70,16 @@ public final class PlanEffects {
             withCallbacks.put(step.id(), codes.get(step.id()).followCallbacks(rowsOf(step), productsBefore(step)));
         }
         return withCallbacks.get(step.id());
+    }
+
+    /** The program's own methods that the steps may run. */
+    List<Callee> ownMethods() {
+        List<Callee> methods = new ArrayList<>();
+        for (int id : plan.needed().stream().toArray()) {
+            withCallbacks(plan.steps().get(id));
+            methods.addAll(codes.get(id).ownMethods());
+        }
+        return methods;
     }
 
     private List<DataType> rowsOf(Step step) {

@@ -76,6 +76,9 @@ final class ReachableCode {
     private final OwnCode own;
     private final StaticChanges staticChanges;
 
+    /** The program's own methods that this analysis has read, or one that it has begun apart. */
+    private final Set<Callee> ownMethods;
+
     private Effects effects = new Effects();
 
     /** How many more of the program's own methods it reads in spite of a doubt. */
@@ -83,12 +86,13 @@ final class ReachableCode {
 
     /** @param rows classes whose methods, as those of a record, run only where the program calls them */
     ReachableCode(List<Class<?>> rows) {
-        this(new CallGraph(), new OwnCode());
+        this(new CallGraph(), new OwnCode(), new LinkedHashSet<>());
         this.receivers.addAll(rows);
     }
 
-    private ReachableCode(CallGraph calls, OwnCode own) {
+    private ReachableCode(CallGraph calls, OwnCode own, Set<Callee> ownMethods) {
         this.calls = calls;
+        this.ownMethods = ownMethods;
         this.own = own;
         this.staticChanges = new StaticChanges(calls, own);
     }
@@ -133,7 +137,7 @@ final class ReachableCode {
     }
 
     private ReachableCode ownCode(Class<?> host, Consumer<ReachableCode> roots) {
-        ReachableCode apart = new ReachableCode(calls, own.with(host));
+        ReachableCode apart = new ReachableCode(calls, own.with(host), ownMethods);
         apart.effects.unseen("libraries"); // so it reads none
         apart.ownMethodsLeft = MAX_OWN_METHODS;
         apart.attempt(() -> roots.accept(apart));
@@ -143,6 +147,10 @@ final class ReachableCode {
 
     OwnCode own() {
         return own;
+    }
+
+    Set<Callee> ownMethods() {
+        return ownMethods;
     }
 
     CallGraph calls() {
@@ -335,6 +343,9 @@ final class ReachableCode {
 
     private void read(Callee method) {
         Class<?> owner = method.owner();
+        if (own.has(owner)) {
+            ownMethods.add(method);
+        }
         Comparisons comparisons = Comparisons.in(method);
         if (comparisons.mayBeOfRebuiltObjects()) {
             effects.compare();

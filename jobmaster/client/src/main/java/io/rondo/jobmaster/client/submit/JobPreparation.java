@@ -27,10 +27,13 @@ import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
+import io.rondo.jobmaster.client.protocol.TaskRequests;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -75,10 +78,21 @@ public final class JobPreparation {
         PlannedJob job = new JobPlanner(storages, paths, KeySampler::withRanges)
                 .plan(request, output -> requireWritable(target(output, request.settings())), listener);
         // Local files are not uploaded, so the store may go on starting until the job file is ready.
-        JobSubmission submission =
-                submission(request, job, new Artifacts(paths.local() ? null : store.get(), paths.local()));
+        JobSubmission submission = submission(
+                request, job, new Artifacts(paths.local() ? null : store.get(), paths.local()), otherProcesses(job));
         write(submission.jobFile(), encoded(JobFile.of(job)));
         return submission;
+    }
+
+    /** Empty if the tasks are threads of this process. */
+    private Optional<TaskSurroundings> otherProcesses(PlannedJob job) {
+        List<String> options = new TaskRequests(job.settings()).javaOptions(false);
+        boolean alone = Settings.ofJob(SettingKey.JVM_PER_TASK, job.settings()).flag(SettingKey.JVM_PER_TASK);
+        if (paths.local() && options.isEmpty() && !alone) {
+            return Optional.empty();
+        }
+        boolean hasLinks = !paths.local() && paths.sameMachine() && !alone; // as a minicluster's tasks have
+        return Optional.of(new TaskSurroundings(paths.local() ? System.getenv() : Map.of(), options, path -> hasLinks));
     }
 
     /** The planner has checked the number of splits against the heap, but paths or a source can make them long. */
@@ -95,6 +109,14 @@ public final class JobPreparation {
 
     /** Describes a planned job, under a new id. Its job file is not written. */
     public static JobSubmission submission(JobRequest request, PlannedJob job, Artifacts artifacts) {
+        return submission(request, job, artifacts, Optional.empty());
+    }
+
+    /** Describes a planned job as above, and names what its code will not find in the processes of its tasks. */
+    public static JobSubmission submission(
+            JobRequest request, PlannedJob job, Artifacts artifacts, Optional<TaskSurroundings> otherProcesses) {
+        Map<String, String> settings = new TreeMap<>(job.settings());
+        otherProcesses.ifPresent(tasks -> settings.putAll(tasks.check(job)));
         List<Artifact> code = new ArrayList<>();
         request.jars().forEach(jar -> code.add(artifacts.bring("jar", jar)));
         request.libraries().forEach(jar -> code.add(artifacts.bring("lib", jar)));
@@ -113,7 +135,7 @@ public final class JobPreparation {
                         job.outputs().stream()
                                 .map(output -> target(output, job.settings()))
                                 .toList(),
-                        job.settings(),
+                        settings,
                         new StageNumbers(job.graph()).specs(!job.positions().isEmpty()))
                 .using(JobFeatures.of(job))
                 .fitted();

@@ -1,0 +1,89 @@
+package io.rondo.jobmaster.client.submit;
+
+import io.rondo.base.config.JvmDefault;
+import io.rondo.engine.planned.usage.JdkCalls.Call;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Knows which calls of the JDK take something from their process's surroundings. The patterns match {@link Call#signature}. */
+record SurroundingCalls(List<Call> all) {
+    private static final Pattern VARIABLE = Pattern.compile("java/lang/System\\.getenv.*");
+
+    private static final Pattern PROPERTY = Pattern.compile(
+            "java/lang/(System\\.getPropert|Integer\\.getInteger|Long\\.getLong|Boolean\\.getBoolean).*");
+
+    private static final Pattern SETS_PROPERTY = Pattern.compile("java/lang/System\\.setProperty.*");
+
+    private static final Pattern FILE =
+            Pattern.compile("java/(io/(File|FileReader|FileInputStream|RandomAccessFile)\\.<init>"
+                    + "|nio/file/(Path\\.of|Paths\\.get))\\(Ljava/lang/String;.*");
+
+    private static final Pattern TIME_ZONE =
+            Pattern.compile("java/(time/(ZoneId\\.systemDefault|Clock\\.systemDefaultZone"
+                    + "|(Local|Zoned|Offset|Year|Month)\\w*\\.now)\\(\\)|util/TimeZone\\.getDefault"
+                    + "|(util/Date|sql/(Date|Time|Timestamp))\\.(toString|toLocal|valueOf|parse|<init>\\(III"
+                    + "|get(Year|Month|Date|Day|Hours))).*");
+
+    /** Their objects have the default time zone until they are given another. A {@code Date} shows it when it is printed. */
+    private static final Pattern TIME_ZONE_UNLESS_SET = Pattern.compile("java/(text/(SimpleDateFormat\\.<init>"
+            + "|DateFormat\\.get\\w*Instance)|util/(Calendar\\.getInstance|GregorianCalendar\\.<init>)(?!\\(Ljava/util/TimeZone)"
+            + "|(util/Date|sql/(Date|Time|Timestamp))\\.<init>\\(J).*");
+
+    private static final Pattern SETS_TIME_ZONE =
+            Pattern.compile(".*\\.(setTimeZone|(getInstance|<init>)\\(Ljava/util/TimeZone).*");
+
+    private static final Pattern CHARACTER_SET = Pattern.compile("java/(nio/charset/Charset\\.defaultCharset"
+            + "|lang/String\\.(getBytes\\(\\)|<init>\\(\\[B(II)?\\))|io/ByteArrayOutputStream\\.toString\\(\\)"
+            + "|io/(File|InputStream|OutputStream)(Reader|Writer)\\.<init>\\([^;]*;Z?\\)"
+            + "|util/Scanner\\.<init>\\(Ljava/(io/(File|InputStream)|nio/file/Path);\\)).*");
+
+    private static final Pattern LOCALE =
+            Pattern.compile("java/(util/Locale\\.getDefault|text/\\w+Format\\.getCurrencyInstance\\(\\)).*");
+
+    /** Each of these has a form that takes a locale. */
+    private static final Pattern FORMATS = Pattern.compile(
+            "(?!.*Ljava/util/Locale;)java/(lang/String\\.format(ted)?"
+                    + "|text/(Collator|\\w+Format(Symbols)?)\\.get\\w*Instance|text/(SimpleDate|Message)Format\\.(<init>|format(?=\\(Ljava/lang/String))"
+                    + "|text/DecimalFormat(Symbols)?\\.<init>(?!.*Symbols;)|time/format/DateTimeFormatter\\.of(Pattern|Localized\\w+))\\(.*");
+
+    private static final Pattern CASE = Pattern.compile("java/lang/String\\.to(Lower|Upper)Case\\(\\).*");
+
+    List<Call> ofVariables() {
+        return matching(VARIABLE);
+    }
+
+    List<Call> ofProperties() {
+        return matching(PROPERTY);
+    }
+
+    boolean setsProperty(String name) {
+        return matching(SETS_PROPERTY).stream().anyMatch(call -> call.literal().equals(Optional.of(name)));
+    }
+
+    List<Call> ofFiles() {
+        return matching(FILE);
+    }
+
+    Optional<Call> firstUseOf(JvmDefault used) {
+        return switch (used) {
+            case TIME_ZONE ->
+                first(TIME_ZONE)
+                        .or(() -> first(SETS_TIME_ZONE).isPresent() ? Optional.empty() : first(TIME_ZONE_UNLESS_SET));
+            case CHARACTER_SET -> first(CHARACTER_SET);
+            case LOCALE -> first(LOCALE);
+            case FORMATS -> first(FORMATS);
+            case CASE -> first(CASE);
+        };
+    }
+
+    private Optional<Call> first(Pattern signature) {
+        return matching(signature).stream().findFirst();
+    }
+
+    private List<Call> matching(Pattern signature) {
+        return all.stream()
+                .filter(call -> signature.matcher(call.signature()).matches())
+                .toList();
+    }
+}
