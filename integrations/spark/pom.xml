@@ -16,6 +16,7 @@
   <description>Runs Rondo's programs on Spark: one jar for spark-submit.</description>
 
   <properties>
+    <maven.compiler.proc>none</maven.compiler.proc> <!-- log4j-core brings an annotation processor -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <skipTests>true</skipTests>
   </properties>
@@ -107,6 +108,19 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <!-- The version of Spark 3.5, the oldest that the jar meets. -->
+      <groupId>org.apache.logging.log4j</groupId>
+      <artifactId>log4j-api</artifactId>
+      <version>2.20.0</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.logging.log4j</groupId>
+      <artifactId>log4j-core</artifactId>
+      <version>2.20.0</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.scala-lang</groupId>

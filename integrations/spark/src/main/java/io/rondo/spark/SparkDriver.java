@@ -1,11 +1,13 @@
 package io.rondo.spark;
 
+import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.BoundedExecutor;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.time.Clock;
 import io.rondo.client.engine.LocalDirectory;
 import io.rondo.dfs.hadoop.JobFileSystems;
 import io.rondo.dfs.storage.Storages;
@@ -15,19 +17,22 @@ import io.rondo.spark.shared.SparkMain;
 import io.rondo.spark.shared.StageRdd;
 import io.rondo.spark.task.JobDescription;
 import io.rondo.spark.task.SparkStorages;
-import io.rondo.worker.host.JvmFlags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.spark.SparkConf;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.util.SerializableConfiguration;
+import scala.Tuple2;
 
 /** The application in Spark that all jobs of an engine share. Thread-safe. */
 final class SparkDriver implements AutoCloseable {
@@ -35,9 +40,6 @@ final class SparkDriver implements AutoCloseable {
      * Spark finds classes by its threads' context class loader, and must not find Rondo's versions of its libraries.
      */
     static final ClassLoader SPARK_LOADER = StageRdd.class.getClassLoader();
-
-    /** Spark puts these before {@code spark.executor.extraJavaOptions}. */
-    private static final String EXECUTOR_FLAGS = "spark.executor.defaultJavaOptions";
 
     /** Further jobs wait for their turn. */
     private static final int MAX_RUNNING_JOBS = 64;
@@ -49,8 +51,12 @@ final class SparkDriver implements AutoCloseable {
     private final Broadcast<SerializableConfiguration> hadoop;
     private final Storages storages;
     private final Path shipped;
+    private final ExecutorOptions options;
+    private final ExecutorSlots slots;
 
-    private SparkDriver(JavaSparkContext spark) {
+    private SparkDriver(JavaSparkContext spark, Map<String, String> given, ExecutorOptions options) {
+        this.options = options;
+        this.slots = new ExecutorSlots(given, this::registeredCores, Clock.SYSTEM, Thread::sleep);
         parts.add(new ShutdownOrder());
         this.shipped = parts.add(LocalDirectory.make()).path();
         this.spark = parts.add(spark);
@@ -60,7 +66,7 @@ final class SparkDriver implements AutoCloseable {
     }
 
     /** Starts Spark with the settings of {@code spark-submit}. */
-    static SparkDriver start() {
+    static SparkDriver start(Settings settings) {
         SparkConf conf = new SparkConf();
         String master = conf.get("spark.master");
         if (conf.get("spark.app.name").startsWith(SparkMain.class.getPackageName())) {
@@ -70,9 +76,10 @@ final class SparkDriver implements AutoCloseable {
             conf.setIfMissing("spark.driver.host", "127.0.0.1").setIfMissing("spark.ui.enabled", "false");
             conf.setIfMissing("spark.shuffle.compress", "false"); // no network would be spared
         }
-        // Of two values of a flag the later one counts, which is the user's.
-        conf.set(EXECUTOR_FLAGS, String.join(" ", JvmFlags.ofOperators()) + " " + conf.get(EXECUTOR_FLAGS, ""));
-        if (master.matches("local(\\[.*])?")) {
+        Map<String, String> given = Stream.of(conf.getAll()).collect(Collectors.toMap(Tuple2::_1, Tuple2::_2));
+        ExecutorOptions options = new ExecutorOptions(given, settings);
+        conf.set(ExecutorOptions.DEFAULTS, options.defaults());
+        if (options.runsTasksInDriver()) {
             // Spark's ports deserialise what any user of this machine sends. For these masters it makes up the secret
             // itself.
             conf.setIfMissing("spark.authenticate", "true");
@@ -81,7 +88,7 @@ final class SparkDriver implements AutoCloseable {
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(SPARK_LOADER);
         try {
-            return new SparkDriver(new JavaSparkContext(conf));
+            return new SparkDriver(new JavaSparkContext(conf), given, options);
         } catch (IllegalAccessError e) { // Spark 3.5 starts a driver on a standalone cluster without its own flags
             throw new RondoException(
                     ErrorKind.USER,
@@ -108,6 +115,26 @@ final class SparkDriver implements AutoCloseable {
     /** Whether executors see the driver's files. */
     boolean onOneMachine() {
         return onOneMachine(spark.master());
+    }
+
+    /** Without executors, Spark gives a parallelism of two. It lists the driver among the executors. */
+    private int registeredCores() {
+        return spark.sc().getExecutorMemoryStatus().size() > 1 ? spark.defaultParallelism() : 0;
+    }
+
+    /** The tasks that the application will run at once. The first call may wait for executors. */
+    int slots() {
+        try {
+            return Math.max(slots.await(), spark.defaultParallelism());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RondoException(
+                    ErrorKind.RETRYABLE, "interrupted", "The wait for Spark's executors was interrupted.", e);
+        }
+    }
+
+    ExecutorOptions options() {
+        return options;
     }
 
     JavaSparkContext spark() {

@@ -35,13 +35,14 @@ public final class SparkEngine implements Engine {
     private static final int MAX_HISTORY = 1_000;
 
     private final Settings settings;
-    private final SparkDriver driver = SparkDriver.start();
+    private final SparkDriver driver;
     private final Map<String, JobWatch> jobs = new LinkedHashMap<>();
     private long started;
     private volatile Executor lastStep = Runnable::run;
 
     private SparkEngine(Settings settings) {
         this.settings = settings;
+        this.driver = SparkDriver.start(settings);
     }
 
     /** Offers the engine to {@code bin/submit}. */
@@ -86,8 +87,10 @@ public final class SparkEngine implements Engine {
     @Override
     public PreparedJob prepare(JobRequest request) {
         RunStart start = new RunStart(new RunSites(this::storage, settings, Clock.SYSTEM), lastStep);
-        PlannedJob planned = plan(withSlots(request, driver.spark().defaultParallelism()), start);
-        JobSubmission submission = JobPreparation.submission(request, planned, new Artifacts(null, true));
+        driver.options().noteIgnored(request.settings());
+        PlannedJob planned = plan(withSlots(request), start);
+        JobSubmission submission = JobPreparation.submission(
+                request, planned, new Artifacts(null, true), driver.options().surroundings());
         if (!submission.speculation() && driver.spark().getConf().getBoolean("spark.speculation", false)) {
             throw RondoException.user(
                     "engine-unfit",
@@ -98,12 +101,16 @@ public final class SparkEngine implements Engine {
         return new PreparedJob(submission.outputs(), () -> start(planned, submission, start));
     }
 
-    /** The memory of executors in other processes is not known. */
-    private JobRequest withSlots(JobRequest request, int parallelism) {
+    /**
+     * Steps with state count only the executors that have registered before any wait, since released programs rely on that number of
+     * tasks. The memory of executors in other processes is not known.
+     */
+    private JobRequest withSlots(JobRequest request) {
         ReducerCount here = request.reducers();
-        int slots = Math.max(parallelism, here.slots());
+        int forState = Math.max(driver.spark().defaultParallelism(), here.slots());
+        int slots = Math.max(driver.slots(), forState);
         long taskMemory = driver.onOneMachine() ? here.taskMemory() * here.slots() / slots : 0;
-        return request.with(new ReducerCount(here.given(), slots, taskMemory));
+        return request.with(new ReducerCount(here.given(), slots, taskMemory, forState));
     }
 
     private PlannedJob plan(JobRequest request, RunStart start) {

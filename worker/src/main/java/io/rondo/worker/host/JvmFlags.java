@@ -48,7 +48,7 @@ public final class JvmFlags {
     }
 
     /** Returns the pattern for the beginnings of one kind of option. */
-    static String kind(String name) {
+    public static String kind(String name) {
         return values("kind", name::equals).get(0);
     }
 

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Tells the author of a task that has missed a file at a relative path where its process has looked. */
-final class RelativePaths {
+public final class RelativePaths {
     /** As {@code java.nio.file} and {@code java.io} word it, for a path that is neither absolute nor a URI. */
     private static final Pattern MISSING = Pattern.compile(
             "java\\.nio\\.file\\.NoSuchFileException: ([^/:\\s][^:\\n]*)$"
@@ -15,7 +15,7 @@ final class RelativePaths {
 
     private RelativePaths() {}
 
-    static Report explained(Report report, Optional<OwnMachine> machine) {
+    public static Report explained(Report report, Optional<OwnMachine> machine) {
         if (!(report instanceof Report.Failed failed)) {
             return report;
         }

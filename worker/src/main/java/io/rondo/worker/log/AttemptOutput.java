@@ -88,6 +88,16 @@ public final class AttemptOutput {
         return lines.text();
     }
 
+    /** Adds text to the log of the calling thread's attempts, for a logger that does not print to the shared streams. */
+    public static void add(byte[] text) {
+        owners().forEach(owner -> owner.add(text, 0, text.length));
+    }
+
+    private void add(byte[] text, int offset, int length) {
+        lines.add(text, offset, length);
+        sink.add(text, offset, length);
+    }
+
     /** Adds a whole stack trace to the log of the calling thread's attempt, if it has one. */
     public static void addTrace(Throwable failure) {
         AttemptOutput own = CURRENT.get();
@@ -174,8 +184,7 @@ public final class AttemptOutput {
         public void write(byte[] bytes, int offset, int length) {
             List<AttemptOutput> owners = owners();
             for (AttemptOutput owner : owners) {
-                owner.lines.add(bytes, offset, length);
-                owner.sink.add(bytes, offset, length);
+                owner.add(bytes, offset, length);
             }
             if (echo || owners.isEmpty()) {
                 console.write(bytes, offset, length);

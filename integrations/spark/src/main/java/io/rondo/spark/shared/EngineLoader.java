@@ -1,8 +1,10 @@
 package io.rondo.spark.shared;
 
+import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.util.Enumeration;
 
 /**
  * Loads Rondo and its libraries from this jar, before Spark's class path. Spark has other versions of Kryo, Avro and
@@ -12,6 +14,8 @@ final class EngineLoader extends URLClassLoader {
     static {
         registerAsParallelCapable();
     }
+
+    private static final String SERVICES = "META-INF/services/";
 
     static final EngineLoader INSTANCE = new EngineLoader(
             EngineLoader.class.getProtectionDomain().getCodeSource().getLocation());
@@ -47,6 +51,14 @@ final class EngineLoader extends URLClassLoader {
             Class<?> loaded = findLoadedClass(name);
             return loaded == null ? findClass(name) : loaded;
         }
+    }
+
+    /** The providers on Spark's class path implement Spark's copy of a service's class, so they are hidden if this jar has its own. */
+    @Override
+    public Enumeration<URL> getResources(String name) throws IOException {
+        boolean ownService = name.startsWith(SERVICES)
+                && findResource(name.substring(SERVICES.length()).replace('.', '/') + ".class") != null;
+        return ownService ? findResources(name) : super.getResources(name);
     }
 
     @Override

@@ -10,7 +10,7 @@ import org.apache.spark.SparkUserAppException;
  */
 public final class SparkMain {
     /** Set by {@code bin/submit}, which ends as with every engine, whatever threads a program has left. */
-    private static final String OWN_PROCESS = "io.rondo.spark.own-process";
+    public static final String OWN_PROCESS = "io.rondo.spark.own-process";
 
     private SparkMain() {}
 

@@ -11,12 +11,14 @@ import io.rondo.engine.executed.segment.MapOutput;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.spark.shared.SparkMain;
 import io.rondo.spark.shared.StageRunner;
 import io.rondo.spark.shared.StageWork;
 import io.rondo.spark.shared.TaskFailed;
 import io.rondo.worker.attempt.JobCode;
 import io.rondo.worker.attempt.JobLoaders;
 import io.rondo.worker.heap.HeapGate;
+import io.rondo.worker.host.RelativePaths;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -43,6 +45,16 @@ public final class ExecutorRunner implements StageRunner {
             HeapGate.usualTasks(spark.conf()
                     .getInt("spark.executor.cores", Runtime.getRuntime().availableProcessors())));
 
+    public ExecutorRunner() {
+        if (!Boolean.getBoolean(SparkMain.OWN_PROCESS)) { // whose Log4j follows System.err
+            try {
+                TaskLogAppender.install();
+            } catch (LinkageError withoutLog4j) {
+                // A failure's report then has only what the task has printed.
+            }
+        }
+    }
+
     @Override
     public Iterator<Tuple2<Integer, byte[]>> run(StageWork work, int task, Inputs inputs, TaskContext context) {
         if (work.stage() == StageWork.END_OF_JOB) {
@@ -61,7 +73,10 @@ public final class ExecutorRunner implements StageRunner {
             parts.add(() -> jobs.release(work.job()));
             SparkAttempt attempt = new SparkAttempt(id, work, inputs, context, scratch, memory);
             TaskResult result = attempt.run(code);
-            if (result.report() instanceof Report.Failed failed) {
+            Report report = spark.executorId().equals("driver")
+                    ? result.report()
+                    : RelativePaths.explained(result.report(), Optional.empty());
+            if (report instanceof Report.Failed failed) {
                 throw failure(
                         new Failure(
                                 failed.kind().name(),
@@ -70,7 +85,7 @@ public final class ExecutorRunner implements StageRunner {
                                 failed.where(),
                                 failed.attempt().toString(),
                                 executor(),
-                                "",
+                                failed.log(),
                                 "",
                                 "",
                                 failed.advice()),

@@ -17,6 +17,7 @@ import io.rondo.worker.attempt.AttemptServices;
 import io.rondo.worker.attempt.Attempts;
 import io.rondo.worker.attempt.JobCode;
 import io.rondo.worker.attempt.RunningAttempt;
+import io.rondo.worker.log.AttemptOutput;
 import io.rondo.worker.shuffle.JobLocations;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import io.rondo.worker.shuffle.ShuffleReader;
@@ -67,10 +68,13 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
                 : new Assignment.RunReduce(attempt.id());
         try (Attempts attempts = new Attempts(this)) {
             StringBuilder shown = new StringBuilder();
-            Report end = ShowSteps.printingTo(
+            // The executor's own log keeps all lines, and a failure's report the last ones.
+            AttemptOutput.intercept(true);
+            AttemptOutput log = new AttemptOutput(work.job(), code.submission().user(), (text, offset, length) -> {});
+            Report end = log.during(() -> ShowSteps.printingTo(
                     shown::append,
                     () -> attempts.run(
-                            assignment, () -> code, attempt, code.submission().taskTimeout(), () -> ""));
+                            assignment, () -> code, attempt, code.submission().taskTimeout(), log::tail)));
             Thread.interrupted(); // Spark still needs the thread to report the end
             List<Integer> sent = mapOutput == null ? List.of() : SegmentCounts.sentIn(mapOutput, work.partitions());
             return new TaskResult(

@@ -170,6 +170,45 @@ class OnSparkTest {
     }
 
     @Test
+    void executorsGetTheCharacterSetAndTheJobsOptionsAndAnotherZoneIsNamed() throws Exception {
+        Files.writeString(directory.resolve("Zürich.txt"), "one line");
+        try (SparkProcess spark = new SparkProcess(
+                Launcher.BIN_SUBMIT,
+                directory,
+                "local-cluster[1,1,1024]",
+                List.of(
+                        "-Dspark.executorEnv.LC_ALL=POSIX",
+                        "-Dspark.executorEnv.TZ=Pacific/Chatham",
+                        "-Drondo.task-java-options='-Dshop=New York' -Xms8g",
+                        "-Drondo.running-maps=1",
+                        "--fail-on-warning"),
+                Leaning.class,
+                "Zürich.txt",
+                "out")) {
+            spark.ends(0, "SUCCEEDED");
+        }
+        assertEquals(
+                List.of("charset\tUTF-8", "zone\tPacific/Chatham", "shop\tNew York"),
+                Files.readAllLines(directory.resolve("out/part-m-00000")));
+        String said = Files.readString(directory.resolve("log"));
+        for (String part : List.of("Pacific/Chatham in a task", "-Xms8g has no effect", "running-maps has no effect")) {
+            assertTrue(said.contains(part), said);
+        }
+    }
+
+    @Test
+    void theReportOfAFailureHasTheTasksLogLines() throws Exception {
+        Files.writeString(directory.resolve("in"), "one line");
+        for (String master : List.of("local", "local-cluster[1,1,1024]")) {
+            List<String> options = List.of("-Dfail=true", "-Dspark.task.maxFailures=1");
+            try (SparkProcess spark =
+                    new SparkProcess(Launcher.BIN_SUBMIT, directory, master, options, Leaning.class, "in", "out")) {
+                spark.ends(1, "\"printed one line\\u000aWARN Look: logged one line\"");
+            }
+        }
+    }
+
+    @Test
     @Tag("smoke")
     void onSpark35ExecutorsHaveEveryFormatAndTheDriverLeavesTheProcessToSpark() throws Exception {
         runAsGuest(Launcher.SPARK_SUBMIT_3_5);

@@ -1,0 +1,138 @@
+package io.rondo.spark;
+
+import io.rondo.base.config.JavaOptions;
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
+import io.rondo.base.log.Warnings;
+import io.rondo.jobmaster.client.protocol.TaskRequests;
+import io.rondo.jobmaster.client.submit.TaskSurroundings;
+import io.rondo.worker.host.JvmFlags;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Gives Spark's executors what Rondo's own tasks would have, and names each setting of a job that Spark cannot follow. Immutable. */
+final class ExecutorOptions {
+    /** Spark puts these before {@link #EXTRA}. */
+    static final String DEFAULTS = "spark.executor.defaultJavaOptions";
+
+    private static final String EXTRA = "spark.executor.extraJavaOptions";
+    private static final String VARIABLE = "spark.executorEnv.";
+
+    /** The contents and the names of files. The locale stays the machine's. */
+    private static final List<String> UTF_8 = List.of("-Dfile.encoding=UTF-8", "-Dsun.jnu.encoding=UTF-8");
+
+    /**
+     * With these, an executor may not start: Spark sizes the heap and refuses its own settings, and the files of agents and logs may
+     * exist only on Rondo's workers.
+     */
+    private static final Pattern UNFIT = Pattern.compile(String.join(
+            "|",
+            JvmFlags.kind("initial_heap"),
+            JvmFlags.kind("young"),
+            "-Dspark|-javaagent|-agentlib|-agentpath|-Xlog.*file=|-Xloggc"));
+
+    private static final Pattern COLLECTOR = Pattern.compile(JvmFlags.kind("collector"));
+
+    /** By Rondo's settings, what to do on Spark instead. */
+    private static final Map<SettingKey, String> IGNORED = Map.of(
+            SettingKey.JVM_PER_TASK, "The tasks of an executor share their static fields.",
+            SettingKey.QUEUE, "Use Spark's queues, as with spark.yarn.queue.",
+            SettingKey.RUNNING_MAPS, "Limit the application's cores, as with spark.cores.max.",
+            SettingKey.RUNNING_REDUCERS, "Limit the application's cores, as with spark.cores.max.",
+            SettingKey.TASK_MEMORY, "Set spark.executor.memory.",
+            SettingKey.TASK_HEAP, "Set spark.executor.memory.",
+            SettingKey.WORKER_MEMORY, "Set spark.executor.memory.",
+            SettingKey.MAX_ATTEMPTS, "Set spark.task.maxFailures.");
+
+    private final Map<String, String> spark;
+    private final Settings engine;
+    private final List<String> carried;
+
+    /**
+     * @param spark Spark's settings as the user gave them
+     * @param engine Rondo's, whose options for tasks serve all jobs of the application
+     */
+    ExecutorOptions(Map<String, String> spark, Settings engine) {
+        this.spark = Map.copyOf(spark);
+        this.engine = engine;
+        boolean hasCollector = COLLECTOR.matcher(ofSpark()).find(); // a JVM refuses two
+        this.carried = new TaskRequests(engine.jobSettings())
+                .javaOptions(false).stream()
+                        .filter(option ->
+                                !runsTasksInDriver() && !UNFIT.matcher(option).lookingAt())
+                        .filter(option ->
+                                !hasCollector || !COLLECTOR.matcher(option).lookingAt())
+                        .toList();
+    }
+
+    private String ofSpark() {
+        return spark.getOrDefault(DEFAULTS, "") + " " + spark.getOrDefault(EXTRA, "");
+    }
+
+    boolean runsTasksInDriver() {
+        return spark.get("spark.master").matches("local(\\[.*])?");
+    }
+
+    /** The new value of {@link #DEFAULTS}. Of two values of an option the later one counts, so Spark's own options win. */
+    String defaults() {
+        List<String> options = new ArrayList<>(JvmFlags.ofOperators());
+        options.addAll(UTF_8);
+        options.addAll(carried);
+        return JavaOptions.join(options) + " " + spark.getOrDefault(DEFAULTS, "");
+    }
+
+    /** Gives a hint for each setting that has no effect. */
+    void noteIgnored(Map<String, String> job) {
+        for (SettingKey key : SettingKey.values()) {
+            if (isGiven(key, job)
+                    && (IGNORED.containsKey(key) || engine.givenForDaemons().contains(key.key()))) {
+                Warnings.hint((key.key() + " has no effect on Spark. " + IGNORED.getOrDefault(key, "")).strip());
+            }
+        }
+        List<String> ignored = new ArrayList<>(new TaskRequests(job).javaOptions(false));
+        ignored.removeAll(carried);
+        if (!ignored.isEmpty()) {
+            Warnings.hint("Of rondo.task-java-options, " + JavaOptions.join(ignored) + " has no effect on Spark. "
+                    + (runsTasksInDriver()
+                            ? "With a local master, tasks run in the driver, which takes RONDO_JAVA_OPTS or spark-submit's --driver-java-options."
+                            : "Give it in " + EXTRA + "."));
+        }
+    }
+
+    /** A file of settings may serve daemons too, so their settings count only on the command line. */
+    private boolean isGiven(SettingKey key, Map<String, String> job) {
+        return Settings.isOfJobs(key)
+                ? !job.getOrDefault(key.key(), key.defaultValue()).equals(key.defaultValue())
+                : engine.isGivenDirectly(key);
+    }
+
+    /** Empty if the tasks are threads of the driver. */
+    Optional<TaskSurroundings> surroundings() {
+        if (runsTasksInDriver()) {
+            return Optional.empty();
+        }
+        Map<String, String> variables = new HashMap<>();
+        spark.forEach((key, value) -> {
+            if (key.startsWith(VARIABLE)) {
+                variables.put(key.substring(VARIABLE.length()), value);
+            }
+        });
+        // Spark puts its files into the working directory of each executor.
+        List<String> files = Stream.of("spark.files", "spark.yarn.dist.files")
+                .flatMap(key -> Stream.of(spark.getOrDefault(key, "").split(",")))
+                .map(uri -> uri.substring(uri.lastIndexOf('/') + 1))
+                .toList();
+        List<String> options = new ArrayList<>(carried);
+        try {
+            options.addAll(JavaOptions.split(ofSpark()));
+        } catch (IllegalArgumentException escapedQuote) {
+            // Spark has more ways to quote. At worst, a hint then names a property that the tasks have.
+        }
+        return Optional.of(new TaskSurroundings(variables, options, files::contains));
+    }
+}

@@ -1,0 +1,56 @@
+package io.rondo.spark;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.base.config.JavaOptions;
+import io.rondo.base.config.Settings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ExecutorOptionsTest {
+    private static ExecutorOptions options(String ofJob, Map<String, String> settings) {
+        Map<String, String> spark = new HashMap<>(settings);
+        spark.putIfAbsent("spark.master", "spark://host:7077");
+        return new ExecutorOptions(spark, Settings.of(Map.of("rondo.task-java-options", ofJob)));
+    }
+
+    /** Those from the character set on. */
+    private static List<String> lastOf(ExecutorOptions options) {
+        List<String> all = JavaOptions.split(options.defaults());
+        return all.subList(all.indexOf("-Dfile.encoding=UTF-8") + 2, all.size());
+    }
+
+    @Test
+    void sparksOwnOptionsComeAfterTheJobs() {
+        ExecutorOptions options = options("'-Dshop=New York' -Xss8m", Map.of(ExecutorOptions.DEFAULTS, "-Dshop=Oslo"));
+        assertEquals(List.of("-Dshop=New York", "-Xss8m", "-Dshop=Oslo"), lastOf(options));
+    }
+
+    @Test
+    void optionsThatCouldKeepAnExecutorFromStartingAreLeftOut() {
+        String ofJob = "-Xms8g -Xmn4g -Dspark.x=1 -javaagent:/opt/a.jar -XX:+UseParallelGC -ea";
+        assertEquals(List.of("-XX:+UseParallelGC", "-ea"), lastOf(options(ofJob, Map.of())));
+        assertEquals(List.of("-ea"), lastOf(options(ofJob, Map.of("spark.executor.extraJavaOptions", "-XX:+UseG1GC"))));
+    }
+
+    @Test
+    void executorsHaveWhatSparkIsToldToGiveThem() {
+        var tasks = options(
+                        "-Da=1",
+                        Map.of(
+                                "spark.executorEnv.DAY", "monday",
+                                "spark.executor.extraJavaOptions", "-Db=2",
+                                "spark.files", "hdfs:/lists/stops.txt"))
+                .surroundings()
+                .orElseThrow();
+        assertEquals(Map.of("DAY", "monday"), tasks.variables());
+        assertEquals(List.of("-Da=1", "-Db=2"), tasks.javaOptions());
+        assertTrue(tasks.hasFile().test("stops.txt"));
+        assertFalse(
+                options("", Map.of("spark.master", "local[2]")).surroundings().isPresent());
+    }
+}
