@@ -9,6 +9,7 @@ import io.rondo.command.Actions;
 import io.rondo.command.ExitCode;
 import io.rondo.engine.recorded.CountedNotices;
 import io.rondo.jobmaster.client.JobClient;
+import io.rondo.jobmaster.client.SkewNotice;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
@@ -240,6 +241,9 @@ final class JobsCommand extends ClusterCommand {
     }
 
     private ExitCode end(JobStatus end, JobClient jobs, boolean json) {
+        if (!json) {
+            SkewNotice.give(end, jobs);
+        }
         List<OutputTarget> outputs = jobs.show(end.job()).submission().outputs();
         CountedNotices.give(end.counters());
         print(json ? JobJson.job(end, outputs) : JobReport.ending(end, outputs));

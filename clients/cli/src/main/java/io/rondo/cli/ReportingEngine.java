@@ -11,6 +11,7 @@ import io.rondo.client.engine.TemporaryDirectory;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.RunIds;
 import io.rondo.engine.recorded.CountedNotices;
+import io.rondo.jobmaster.client.SkewNotice;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -118,6 +119,9 @@ final class ReportingEngine extends ForwardingEngine {
             CountedNotices.give(status.counters());
             if (onCluster && status.state() == JobState.SUCCEEDED) {
                 master().ifPresent(jobs -> ShownTables.print(jobs, status));
+            }
+            if (!quiet && !IdleRuns.isIdle(status.job())) {
+                master().ifPresent(jobs -> SkewNotice.give(status, jobs));
             }
             if (!quiet && printsEndings && status.state() == JobState.SUCCEEDED) {
                 System.err.println(JobReport.ending(status, job.outputs()));

@@ -3,6 +3,7 @@ package io.rondo.spark;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
+import io.rondo.jobmaster.client.SkewNotice;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -52,6 +53,7 @@ final class StageRun {
     private final Map<Integer, StageRdd> unread = new LinkedHashMap<>();
 
     private final ShuffleBalance balance = new ShuffleBalance();
+    private final FinishedTasks finished;
     private int resultsTaken;
     private boolean sharesObjects;
 
@@ -62,6 +64,7 @@ final class StageRun {
         this.specs = submission.stages();
         this.watch = watch;
         this.attempts = attempts;
+        this.finished = new FinishedTasks(submission);
         this.description = driver.spark()
                 .broadcast(JobDescription.WIRE.encode(new JobDescription(submission, JobFile.of(planned))));
         this.results = driver.spark().sc().collectionAccumulator();
@@ -140,6 +143,7 @@ final class StageRun {
         for (Stage stage : planned.graph().stages()) {
             balance.requireComplete(specs.get(stage.index()).number(), partitions(stage));
         }
+        SkewNotice.give(finished.profile(watch.await(0, 0), System.currentTimeMillis()));
     }
 
     private static List<Integer> partitions(Stage stage) {
@@ -203,7 +207,8 @@ final class StageRun {
             for (byte[] encoded : all.subList(resultsTaken, all.size())) {
                 TaskResult result = TaskResult.WIRE.decode(encoded);
                 sharesObjects |= result.sharesObjects();
-                if (attempts.add(result)) {
+                if (attempts.add(FinishedTasks.withoutKey(result))) {
+                    finished.add(result, System.currentTimeMillis());
                     balance.add(result.report().attempt().stage(), result.segments());
                     System.out.print(result.shown());
                 }

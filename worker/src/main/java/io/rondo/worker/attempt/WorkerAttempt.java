@@ -41,6 +41,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
@@ -61,6 +62,7 @@ final class WorkerAttempt implements AttemptHost {
     private final WorkerMemory.Share memory;
     private final ShuffleReader shuffles;
     private final AttemptOutputs outputs;
+    private final KeyFrequencies keys;
 
     WorkerAttempt(
             RunningAttempt attempt,
@@ -77,6 +79,7 @@ final class WorkerAttempt implements AttemptHost {
         this.graph = code.graph(classes.loader());
         this.numbers = new StageNumbers(graph);
         this.stage = numbers.stage(id.stage());
+        this.keys = new KeyFrequencies(graph, stage);
         this.scratch = services.scratch().resolve(id.job());
         this.memory = services.memory().open();
         this.shuffles = services.openShuffles(scratch, memory, code.locations());
@@ -205,6 +208,11 @@ final class WorkerAttempt implements AttemptHost {
     }
 
     @Override
+    public Consumer<Object> watcher(Shuffle shuffle) {
+        return keys.watcher(shuffle);
+    }
+
+    @Override
     public void running(Driver driver) {
         pass.works();
         attempt.probe().ifPresent(probe -> probe.countRows(new StepRows(graph, stage), driver));
@@ -306,6 +314,7 @@ final class WorkerAttempt implements AttemptHost {
         }
         code.pendingWarning().ifPresent(Warnings::give);
         task.conclude(counters);
+        keys.count(counters);
         if (output == null) {
             return new Report.Prepared(id, manifest, counters);
         }

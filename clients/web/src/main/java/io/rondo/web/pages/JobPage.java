@@ -24,6 +24,7 @@ import io.rondo.jobmaster.client.profile.Finding;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.FrequentKey;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.web.html.Area;
@@ -196,6 +197,7 @@ record JobPage(JobProfile job) {
         return table(
                 List.of("Counter", "#Value"),
                 counters.keySet().stream()
+                        .filter(name -> !FrequentKey.isPart(name))
                         .sorted(Comparator.comparing((String name) -> !CounterNames.isProgram(name))
                                 .thenComparing(Comparator.naturalOrder()))
                         .map(name -> row(name, count(counters.get(name)))),

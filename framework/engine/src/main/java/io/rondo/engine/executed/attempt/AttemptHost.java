@@ -6,11 +6,13 @@ import io.rondo.engine.executed.io.TaskOutputs;
 import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.task.Driver;
+import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.recorded.graph.JobPlan;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
@@ -53,6 +55,11 @@ public interface AttemptHost {
 
     /** Called once the attempt has its input, before any mapper or reducer is made. Returns when it may go on. */
     default void awaitTurn() throws InterruptedException {}
+
+    /** Sees each chunk or sorted batch of the attempt's partition of a shuffle. */
+    default Consumer<Object> watcher(Shuffle shuffle) {
+        return piece -> {};
+    }
 
     /** Called when the operators have been made. */
     default void running(Driver driver) {}

@@ -68,7 +68,7 @@ final class ShuffleInputs implements AutoCloseable {
 
     /** A partition, which stays open as long as the attempt. */
     Partition open(List<SegmentSource> sources, Shuffle shuffle, DataSettings settings) {
-        opened.add(Partition.of(sources, shuffle, graph.plan(), settings));
+        opened.add(Partition.of(sources, shuffle, graph.plan(), settings).watchedBy(host.watcher(shuffle)));
         return opened.get(opened.size() - 1);
     }
 

@@ -19,6 +19,7 @@ import io.rondo.engine.recorded.graph.ShuffleFormat;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -45,6 +46,7 @@ public final class Partition implements Closeable {
     /** A key belongs to the present group if it shares this many bytes with the key before it. */
     private int groupLength;
 
+    private Consumer<Object> watcher = piece -> {};
     private boolean keepsLists;
     private long rows;
     private long groups;
@@ -93,6 +95,12 @@ public final class Partition implements Closeable {
         return new Partition(segments, order, flat, format.keys(), settings);
     }
 
+    /** @param pieces sees each chunk or batch before the task does */
+    public Partition watchedBy(Consumer<Object> pieces) {
+        watcher = pieces;
+        return this;
+    }
+
     FlatRows flat() {
         return flat;
     }
@@ -116,6 +124,7 @@ public final class Partition implements Closeable {
             throw e;
         }
         rows += Chunks.rowsOf(buckets.chunk());
+        watcher.accept(buckets.chunk());
         return buckets.chunk();
     }
 
@@ -165,6 +174,7 @@ public final class Partition implements Closeable {
                     : change(all.packed.bytes, all.start(row - 1), all.length(row - 1), all, row);
         }
         SortedBatch batch = new SortedBatch(columns, changes, count);
+        watcher.accept(batch);
         lastKey = batch.key(count - 1);
         rows += count;
         long[] further = batch.further(flat);

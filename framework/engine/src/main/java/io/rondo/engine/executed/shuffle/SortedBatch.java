@@ -28,7 +28,7 @@ public record SortedBatch(Column[] columns, byte[] changes, int count) {
     }
 
     /** For each row, its records beyond the first. Null if no row has a {@linkplain FlatRows#withLists list}. */
-    long[] further(FlatRows flat) {
+    public long[] further(FlatRows flat) {
         boolean hasLists = flat.layout().values().isPacked()
                 && columns.length > FlatRows.FURTHER
                 && columns[FlatRows.FURTHER] != null;

@@ -13,10 +13,12 @@ import io.rondo.jobmaster.client.protocol.JobWait;
 import io.rondo.jobmaster.client.protocol.LostWorkers;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageProfile;
+import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.Timeline;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,12 +52,13 @@ public record Diagnosis(String summary, List<Finding> findings) {
         List<Finding> all = new ArrayList<>(List.of(waiting(job)));
         commit(job).ifPresent(all::add);
         job.unfetched().map(Diagnosis::unreachable).ifPresent(all::add);
+        Set<Cause> atAnyCost = EnumSet.of(Cause.STUCK_STAGE);
         for (int i = 0; i < job.stages().size(); i++) {
-            all.addAll(new StageDiagnosis(
-                            job.stages().get(i),
-                            job.submission().stages().get(i).tasks(),
-                            job.timeline().peak())
-                    .findings());
+            StageProfile stage = job.stages().get(i);
+            StageSpec spec = job.submission().stages().get(i);
+            Optional<Finding> skew = Skew.in(stage, spec, job.millis());
+            skew.ifPresent(finding -> atAnyCost.add(finding.cause()));
+            all.addAll(new StageDiagnosis(stage, spec, job.timeline().peak()).findings(skew));
         }
         job.lost().ifPresent(lost -> {
             all.removeIf(finding -> LIKE_WAITING.contains(finding.cause()) && finding.millis() <= lost.millis());
@@ -69,7 +72,7 @@ public record Diagnosis(String summary, List<Finding> findings) {
                         .stream()
                         .map(same -> merged(same, job.millis()))
                         .map(finding -> withSettings(finding, job.submission().shownSettings()))
-                        .filter(finding -> finding.cause() == Cause.STUCK_STAGE
+                        .filter(finding -> atAnyCost.contains(finding.cause())
                                 || finding.millis() >= Math.max(MIN_MILLIS, MIN_SHARE * job.millis()))
                         .sorted(Comparator.comparing((Finding finding) -> OF_ABSENT_WORKERS.contains(finding.cause()))
                                 .thenComparingLong(Finding::millis)

@@ -15,6 +15,7 @@ import io.rondo.jobmaster.client.protocol.StageProfile;
 import io.rondo.jobmaster.client.protocol.StageProfile.LongestTask;
 import io.rondo.jobmaster.client.protocol.StageProfile.Spread;
 import io.rondo.jobmaster.client.protocol.StageProfile.WorkerPace;
+import io.rondo.jobmaster.client.protocol.StageSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,10 +23,9 @@ import java.util.stream.Stream;
 /**
  * The rules that find what slowed one stage down. {@link Diagnosis} drops the findings that cost little.
  *
- * @param tasks all tasks of the stage
  * @param slots the most attempts that the job ran at once
  */
-record StageDiagnosis(StageProfile stage, int tasks, double slots) {
+record StageDiagnosis(StageProfile stage, StageSpec spec, double slots) {
     private static final double SLOW_WORKER_FACTOR = 2;
 
     /** Smaller differences between workers come from polls and reports. */
@@ -36,6 +36,10 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
 
     /** The first task of a process may take this much longer than later ones. */
     private static final long WARM_UP_MILLIS = 5_000;
+
+    // A task with less input is slow for another reason, however little the others have.
+    private static final long LARGE_BYTES = 1 << 20;
+    private static final long LARGE_RECORDS = 10_000;
 
     private static final long MIN_SPILLED_BYTES = 1 << 20;
     private static final int MANY_FILES = 100;
@@ -48,12 +52,16 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
 
     private static final double SMALL_WORK_SHARE = 0.25;
 
-    /** Where two rules would explain the same time, only the more specific one speaks. */
-    List<Finding> findings() {
+    /**
+     * Where two rules would explain the same time, only the more specific one speaks.
+     *
+     * @param skew what {@link Skew} has found in the stage
+     */
+    List<Finding> findings(Optional<Finding> skew) {
         return Stream.of(
                         stuck(),
                         slowWorker(),
-                        onlyPartition().or(this::outlier),
+                        skew.or(this::onlyPartition).or(this::outlier),
                         idleCores(),
                         smallFiles().or(this::tinyTasks),
                         spilling(),
@@ -70,7 +78,7 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
     }
 
     private double parallelism() {
-        return Math.max(1, Math.min(tasks, slots));
+        return Math.max(1, Math.min(spec.tasks(), slots));
     }
 
     private boolean readsPartitions() {
@@ -91,7 +99,7 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
                 .flatMap(task -> found(
                         Cause.STUCK_STAGE,
                         (double) task.millis(),
-                        "Stage " + stage.name() + " has finished 0 of " + count(tasks, "task") + ". "
+                        "Stage " + stage.name() + " has finished 0 of " + count(spec.tasks(), "task") + ". "
                                 + task.attempt().name() + " has run for " + duration(task.millis()) + " on "
                                 + task.worker() + ", and has read " + input(task.records(), task.bytes()) + ".",
                         "If that is longer than you expect, see what it does with bin/jobs stack "
@@ -120,7 +128,7 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
     }
 
     private Optional<Finding> onlyPartition() {
-        if (tasks != 1
+        if (spec.tasks() != 1
                 || !readsPartitions()
                 || slots < 2
                 || stage.records().sum() < slots
@@ -132,14 +140,14 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
                 Cause.LARGE_PARTITION,
                 stage.millis().sum() * (1 - 1 / slots),
                 "Stage " + stage.name() + " has one partition, so one task read all "
-                        + input(stage.records().sum(), stage.bytes().sum()) + ", in "
+                        + input(stage.records().sum(), stage.bytes().sum()) + Skew.stepOf(spec) + ", in "
                         + duration(stage.millis().sum()) + ".",
                 "If there are several keys, use more partitions: in the program, or with rondo.reducers.");
     }
 
     private Optional<Finding> outlier() {
         return stage.longest()
-                .filter(task -> others(task) > 0 && 2 * stage.finished() >= tasks)
+                .filter(task -> others(task) > 0 && 2 * stage.finished() >= spec.tasks())
                 .flatMap(this::outlier);
     }
 
@@ -147,19 +155,16 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
         long usualMillis = meanOfOthers(task, stage.millis(), task.millis());
         long usualBytes = meanOfOthers(task, stage.bytes(), task.bytes());
         long usualRecords = meanOfOthers(task, stage.records(), task.records());
-        double ifEven = (task.millis() + usualMillis * (tasks - 1.0)) / parallelism();
+        double ifEven = (task.millis() + usualMillis * (spec.tasks() - 1.0)) / parallelism();
         double cost = Math.min((double) task.millis() - usualMillis, stage.span() - ifEven);
         String evidence = "Task " + task.attempt().task() + " of stage " + stage.name() + " read "
-                + input(task.records(), task.bytes()) + " in " + duration(task.millis())
+                + input(task.records(), task.bytes()) + Skew.stepOf(spec) + " in " + duration(task.millis())
                 + (task.running() ? " so far" : "") + ". The others read " + input(usualRecords, usualBytes) + " in "
                 + duration(usualMillis) + " on average.";
-        boolean large = task.bytes() > OUTLIER_FACTOR * usualBytes || task.records() > OUTLIER_FACTOR * usualRecords;
+        boolean large = task.bytes() > Math.max(LARGE_BYTES, OUTLIER_FACTOR * usualBytes)
+                || task.records() > Math.max(LARGE_RECORDS, OUTLIER_FACTOR * usualRecords);
         if (large && readsPartitions()) {
-            return found(
-                    Cause.LARGE_PARTITION,
-                    cost,
-                    evidence,
-                    "Look for a very frequent key, such as an empty one: more reducers do not split it. Fold its values before the shuffle, filter it out, or spread it over several keys. Check the partitioner if the program has its own.");
+            return found(Cause.LARGE_PARTITION, cost, evidence, Skew.ADVICE);
         }
         if (large) {
             return found(

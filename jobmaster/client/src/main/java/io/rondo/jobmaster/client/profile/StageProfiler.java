@@ -3,8 +3,12 @@ package io.rondo.jobmaster.client.profile;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.AttemptRun.Outcome;
+import io.rondo.jobmaster.client.protocol.FrequentKey;
 import io.rondo.jobmaster.client.protocol.HeapUse;
+import io.rondo.jobmaster.client.protocol.ShuffleCounters;
+import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageProfile;
+import io.rondo.jobmaster.client.protocol.StageProfile.LargestTask;
 import io.rondo.jobmaster.client.protocol.StageProfile.LongestTask;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -44,6 +48,9 @@ final class StageProfiler {
     private int wasted;
     private long wastedMillis;
     private LongestTask longest;
+    private AttemptRun largest;
+    private long received;
+    private int withRecords;
 
     /**
      * @param ready when the stage's inputs were complete
@@ -94,6 +101,7 @@ final class StageProfiler {
                 result = attempt;
             } else if (attempt.outcome() == Outcome.RUNNING) {
                 offerAsLongest(attempt);
+                offerAsLargest(attempt);
             } else if (attempt.outcome() != Outcome.CANCELLED) {
                 waste(attempt);
             }
@@ -109,8 +117,13 @@ final class StageProfiler {
         bytes.add(result.id().task(), result.inputBytes());
         records.add(result.id().task(), result.inputRecords());
         offerAsLongest(result);
+        offerAsLargest(result);
+        received += received(result);
+        withRecords += received(result) > 0 ? 1 : 0;
         result.counters().forEach((name, value) -> {
-            if (!CounterNames.isProgram(name) && (counters.size() < MAX_COUNTERS || counters.containsKey(name))) {
+            if (!CounterNames.isProgram(name)
+                    && !FrequentKey.isPart(name)
+                    && (counters.size() < MAX_COUNTERS || counters.containsKey(name))) {
                 counters.merge(name, value, HeapUse.isSize(name) ? Long::max : Long::sum);
             }
         });
@@ -145,6 +158,28 @@ final class StageProfiler {
         }
     }
 
+    private void offerAsLargest(AttemptRun attempt) {
+        if (StageKind.of(number) == StageKind.REDUCE && received(attempt) > (largest == null ? 0 : received(largest))) {
+            largest = attempt;
+        }
+    }
+
+    private static long received(AttemptRun attempt) {
+        return attempt.inputRecords() + attempt.counter(ShuffleCounters.JOINED_RECORDS);
+    }
+
+    private LargestTask besideOthers(AttemptRun task) {
+        boolean running = task.outcome() == Outcome.RUNNING;
+        return new LargestTask(
+                task.id(),
+                running,
+                WorkKind.withoutFetching(task.counters()),
+                received(task),
+                received - (running ? 0 : received(task)),
+                withRecords - (running ? 0 : 1),
+                FrequentKey.in(task.counters()));
+    }
+
     private long working(AttemptRun attempt) {
         return Math.max(0, attempt.ended() - Math.max(ready, attempt.started()));
     }
@@ -162,6 +197,7 @@ final class StageProfiler {
                 Optional.ofNullable(longest),
                 paces.slowest(),
                 wasted,
-                wastedMillis);
+                wastedMillis,
+                Optional.ofNullable(largest).map(this::besideOthers));
     }
 }

@@ -11,7 +11,10 @@ public final class ShuffleCounters {
     /** Later shuffles of a stage are not counted, since the engine's counters are limited in number. */
     public static final int MAX_SHUFFLES = 8;
 
-    private static final String PREFIX = "rondo.shuffle-";
+    static final String PREFIX = "rondo.shuffle-";
+
+    /** The records of a join's other side that a task has received. They are not among its input records. */
+    public static final String JOINED_RECORDS = PREFIX + "joined-records";
 
     private ShuffleCounters() {}
 

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param slowest the worker that was slowest for its input, if workers can be compared
  * @param wasted the number of failed and lost attempts, and of those whose output had to be made again
  * @param wastedMillis their time together
+ * @param largest the finished or running task that has received most records; empty for maps
  */
 public record StageProfile(
         int number,
@@ -31,7 +32,8 @@ public record StageProfile(
         Optional<LongestTask> longest,
         Optional<WorkerPace> slowest,
         int wasted,
-        long wastedMillis) {
+        long wastedMillis,
+        Optional<LargestTask> largest) {
     /**
      * How a quantity is spread over tasks.
      *
@@ -46,6 +48,22 @@ public record StageProfile(
             AttemptId attempt, String worker, boolean running, long millis, long bytes, long records) {}
 
     /**
+     * The records that a task has received, of both sides of a join, beside those of its stage's other finished tasks.
+     *
+     * @param workMillis without its start and its fetching, which may have waited for others
+     * @param othersRecords in sum
+     * @param othersWithRecords the number of those that have received any
+     */
+    public record LargestTask(
+            AttemptId attempt,
+            boolean running,
+            long workMillis,
+            long records,
+            long othersRecords,
+            int othersWithRecords,
+            Optional<FrequentKey> key) {}
+
+    /**
      * A worker beside the others.
      *
      * @param medianMillis of its attempts
@@ -57,6 +75,36 @@ public record StageProfile(
         public double slowdown() {
             return (double) medianMillis / Math.max(1, expectedMillis);
         }
+    }
+
+    /** A profile without a largest task. */
+    public StageProfile(
+            int number,
+            long span,
+            long ended,
+            int finished,
+            Spread millis,
+            Spread bytes,
+            Spread records,
+            Map<String, Long> counters,
+            Optional<LongestTask> longest,
+            Optional<WorkerPace> slowest,
+            int wasted,
+            long wastedMillis) {
+        this(
+                number,
+                span,
+                ended,
+                finished,
+                millis,
+                bytes,
+                records,
+                counters,
+                longest,
+                slowest,
+                wasted,
+                wastedMillis,
+                Optional.empty());
     }
 
     public String name() {

@@ -11,8 +11,11 @@ import io.rondo.jobmaster.client.profile.PlayedJob.Cost;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.AttemptRun.Outcome;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.jobmaster.client.protocol.FrequentKey;
 import io.rondo.jobmaster.client.protocol.LostWorkers;
+import io.rondo.jobmaster.client.protocol.ShuffleCounters;
 import io.rondo.testing.Rounds;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -123,6 +126,55 @@ class DiagnosisTest {
                 Cause.LARGE_PARTITION,
                 "Task 5 of stage reduce",
                 afterMaps(8).run(REDUCE, 4, (task, worker) -> task == 5 ? new Cost(50_000, 10 * SPLIT) : USUAL));
+    }
+
+    /** A played task has a record for each 100 bytes. */
+    private static PlayedJob reduces(int tasks, int workers, Cost first, Cost others) {
+        return new PlayedJob(4, tasks)
+                .run(MAP, workers, (task, worker) -> new Cost(500, SPLIT))
+                .run(REDUCE, workers, (task, worker) -> task == 0 ? first : others);
+    }
+
+    private static Cost with(Cost cost, Map<String, Long> more) {
+        Map<String, Long> counters = new HashMap<>(cost.counters());
+        counters.putAll(more);
+        return new Cost(cost.millis(), cost.bytes(), counters);
+    }
+
+    @Test
+    void skewIsNamedWithItsKeyEvenWhereFewSlotsHideItsCost() {
+        Cost large = with(
+                new Cost(800, 160_000_000), new FrequentKey("\"ünknown\"", 1_500_000, FrequentKey.Use.JOIN).counters());
+        PlayedJob job = reduces(15, 1, large, new Cost(50, 10_000_000));
+        assertOnly(
+                Cause.LARGE_PARTITION,
+                "Task 0 of stage reduce read 53% of the records: 1,600,000 in 800 ms. The others read 100,000 on"
+                        + " average. About 50% of all have the key \"ünknown\".",
+                job);
+        assertTrue(advice(job).contains("rondo.broadcast-limit"), advice(job));
+    }
+
+    @Test
+    void theOtherSideOfAJoinCounts() {
+        Cost usual = new Cost(300, 10_000_000);
+        assertOnly(
+                Cause.LARGE_PARTITION,
+                "read 88% of the records",
+                reduces(4, 4, with(usual, Map.of(ShuffleCounters.JOINED_RECORDS, 2_000_000L)), usual));
+    }
+
+    @Test
+    void aTaskThatIsSmallAndQuickIsNoSkew() {
+        assertHealthy(reduces(16, 4, new Cost(500, 5_000_000), new Cost(20, 1_000)));
+        Cost waiting = new Cost(4_000, 900, Map.of("rondo.reduce-fetching-ms", 3_900L));
+        assertHealthy(reduces(4, 4, waiting, new Cost(20, 100)));
+    }
+
+    @Test
+    void skewInAMinorStageIsNotNamed() {
+        assertHealthy(new PlayedJob(4, 4)
+                .run(MAP, 4, (task, worker) -> new Cost(600_000, SPLIT))
+                .run(REDUCE, 4, (task, worker) -> task == 0 ? new Cost(3_000, 5 * SPLIT) : new Cost(20, 1_000)));
     }
 
     @Test
