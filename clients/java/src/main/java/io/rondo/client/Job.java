@@ -31,7 +31,7 @@ public interface Job {
      */
     JobResult await() throws JobFailed, InterruptedException;
 
-    /** The same for a limited time. Then it throws with {@link JobFailed.Reason#TIMED_OUT}, and the job goes on. */
+    /** Waits for the job's end for a limited time. Then it throws with {@link JobFailed.Reason#TIMED_OUT}, and the job goes on. */
     JobResult await(Duration atMost) throws JobFailed, InterruptedException;
 
     /**

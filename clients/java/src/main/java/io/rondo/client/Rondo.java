@@ -31,7 +31,7 @@ public interface Rondo extends Jobs, AutoCloseable {
         return embedded(Map.of());
     }
 
-    /** The same with settings of the engine, such as {@code rondo.slots}. */
+    /** Starts an engine in this process, with settings such as {@code rondo.slots}. */
     static Rondo embedded(Map<String, String> settings) {
         return on(EngineProvider.embedded().start(Settings.of(settings)));
     }
@@ -46,7 +46,7 @@ public interface Rondo extends Jobs, AutoCloseable {
         return connect(masters, Map.of());
     }
 
-    /** The same with settings. {@code rondo.secrets} names the directory with the user's certificate or secret. */
+    /** Connects to a cluster, with settings. {@code rondo.secrets} names the directory with the user's certificate or secret. */
     static Rondo connect(String masters, Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
         all.put(SettingKey.CLUSTER.key(), masters);

@@ -143,7 +143,7 @@ public final class Aggregates {
         return new Aggregate<>(Kind.FOLD, of, List.of(required(merge, "fold")));
     }
 
-    /** The same with a function that makes the result of the last state. It is not called if there is no state. */
+    /** An aggregate of your own, whose last state {@code finish} turns into the result. It is not called if there is no state. */
     public static <V, S, A> Aggregate<V, A> fold(
             Function1<? super V, S> of, Combiner<S> merge, Function1<? super S, A> finish) {
         return new Aggregate<>(Kind.FOLD, of, List.of(required(merge, "fold"), required(finish, "fold")));

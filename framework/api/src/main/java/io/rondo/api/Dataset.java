@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * match. A record is equal to another by its components, null ones too. Decimals are equal by value, and a key that
  * was grouped, joined or sorted has them without zeros at the end of the fraction: 10.5 for 10.50, and 100.
  *
- * <p>It always has a key: separate types with and without one would double the API.
+ * <p>Every record has a key, since separate types of dataset with and without keys would double the API.
  */
 @SuppressWarnings("deprecation") // programs may still name the earlier types
 @DoNotImplement
@@ -139,7 +139,7 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      * <p>The declaration vouches for an instance, and not for static fields. If Rondo sees the step change one, the step runs as
      * any step with state, and a notice names the field. For a table that all threads read, use {@link TaskContext#shared}.
      *
-     * <p>A step needs no declaration where the bytecode proves all this, as
+     * <p>A step needs no declaration if Rondo finds no state in its bytecode, as is usual
      * for a {@link Mapper} without fields, {@code setup} and {@code cleanup}. {@code bin/submit --explain} says which
      * steps need one. A wrong declaration makes the result depend on the machine.
      */
@@ -147,7 +147,7 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
         throw LaterSteps.missing(this, "stateless");
     }
 
-    /** The same values under new keys. */
+    /** Replaces each key by the function's result for the value. */
     <K2> Dataset<K2, V> keyBy(Function1<? super V, K2> key);
 
     /**

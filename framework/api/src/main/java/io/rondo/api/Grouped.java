@@ -215,7 +215,7 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
     @Override
     <K2, V2> Dataset<K2, V2> reduce(Reducer<? super K, V, K2, V2> reducer);
 
-    /** The same with the types that the reducer emits. A lambda needs them if a shuffle or a schema follows. */
+    /** Reduces each group with a reducer that emits these types. A lambda needs them if a shuffle or a schema follows. */
     <K2, V2> Dataset<K2, V2> reduce(Reducer<? super K, V, K2, V2> reducer, Class<K2> keyType, Class<V2> valueType);
 
     /** The records as they are, group after group. */

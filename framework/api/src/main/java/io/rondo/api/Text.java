@@ -27,7 +27,7 @@ public final class Text {
     }
 
     /**
-     * The same without making strings, which is faster. Each line is a view that is valid until the next one is read.
+     * Reads lines as bytes, which is faster than making strings. Each line is a view that is valid until the next one is read.
      * Call its {@code copy} method to keep it.
      */
     public static Input<Long, ByteView> byteLines(String... paths) {

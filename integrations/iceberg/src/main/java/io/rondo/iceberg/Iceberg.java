@@ -69,14 +69,14 @@ public final class Iceberg {
     }
 
     /**
-     * The same with a property such as {@code token} or {@code credential}, which is fetched for each connection, and
+     * The same catalog with a property such as {@code token} or {@code credential}, which is fetched for each connection, and
      * so is not stored with the job's arguments. Null leaves the property out.
      */
     public Iceberg secret(String key, Callable<String> value) {
         return new Iceberg(catalog.withSecret(key, value));
     }
 
-    /** The same with the password of a JDBC catalog's database, which is the secret {@code jdbc.password}. */
+    /** The same JDBC catalog with the password of its database, which is the secret {@code jdbc.password}. */
     public Iceberg password(Callable<String> password) {
         return secret("jdbc.password", password);
     }

@@ -48,7 +48,7 @@ public final class IcebergSink<R> implements JointSink<Object, R>, TrackedSink.F
     }
 
     /**
-     * The same with properties for a table that is created, such as {@code format-version}. Unless they say otherwise, it
+     * The same sink, which creates a missing table with properties such as {@code format-version}. Unless they say otherwise, the table
      * keeps only ten earlier files of metadata.
      */
     public IcebergSink<R> creatingTable(Map<String, String> properties, String... partitioning) {

@@ -50,7 +50,7 @@ public final class IcebergTable {
         return sink(type, Mode.OVERWRITE);
     }
 
-    /** As {@link #overwrite}, for the partitions to which the job writes a row. The others stay. */
+    /** Replaces the rows of the partitions to which the job writes a row. The others stay. */
     public <R> IcebergSink<R> overwritePartitions(Class<R> type) {
         return sink(type, Mode.OVERWRITE_PARTITIONS);
     }

@@ -131,12 +131,12 @@ public final class Jdbc {
         return rows(table, key.isBlank() ? List.of() : SqlWords.items(key), type);
     }
 
-    /** The same with a list of the key's columns. If it is empty, one task reads all rows in the database's order. */
+    /** Reads a table in ranges of these columns. If the list is empty, one task reads all rows in the database's order. */
     public <R> Source<Long, R, ?> rows(String table, List<String> key, Class<R> type) {
         return new TableSource<>(database, table, RowType.of(type), Optional.of(List.copyOf(key)));
     }
 
-    /** The same by the table's primary key. One task reads a table without one, a view, or a query. */
+    /** Reads a table in ranges of its primary key. One task reads a table without one, a view, or a query. */
     public <R> Source<Long, R, ?> rows(String table, Class<R> type) {
         return new TableSource<>(database, table, RowType.of(type), Optional.empty());
     }
@@ -161,7 +161,7 @@ public final class Jdbc {
     }
 
     /**
-     * The same for a column whose dates or times have no zone, and are those of the given one. It decides only which
+     * Reads the rows that no committed run has read, by a column of local dates or times in this zone. The zone decides only which
      * rows lie beyond the clock: values are read as they are, and a stored position stays valid.
      */
     public <R> Source<Long, R, ?> incrementalRows(
@@ -199,7 +199,7 @@ public final class Jdbc {
     }
 
     /**
-     * As {@link #table(String, Class)}, with a choice of what becomes of the rows that the table has.
+     * Writes the values as rows of a table, in a mode that appends, replaces or upserts. The rules of {@link #table(String, Class)} apply.
      *
      * @throws IllegalPlan also if the mode names a component that the record lacks
      */
@@ -212,7 +212,7 @@ public final class Jdbc {
         return new JdbcTables(this, database, Optional.empty());
     }
 
-    /** The same for another schema, whose name is text. */
+    /** The tables of a schema, for rows without a record. The schema's name is text, not SQL. */
     public Tables tables(String schema) {
         return new JdbcTables(this, database, Optional.of(schema));
     }

@@ -118,7 +118,7 @@ public final class WriteMode {
     }
 
     /**
-     * The same with a primary key for the table that is created.
+     * The same mode, which creates a missing table with this primary key.
      *
      * @param key names a component of the record, as {@code more} do
      */

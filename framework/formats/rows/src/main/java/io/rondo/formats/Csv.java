@@ -22,7 +22,7 @@ public final class Csv {
         return rows(path, type, CsvOptions.DEFAULT);
     }
 
-    /** The same with options, which win over what is found in a file. */
+    /** Reads CSV files with options, which override the dialect that is detected. */
     public static <R> Input<Long, R> rows(String path, Class<R> type, CsvOptions options) {
         return new CsvInput<>(type, options).at(path);
     }
@@ -35,7 +35,7 @@ public final class Csv {
         return rows(path, CsvOptions.DEFAULT);
     }
 
-    /** Writes another dialect. */
+    /** Writes the values as CSV, in the dialect of the options. */
     public static Output<Object, Record> rows(String path, CsvOptions options) {
         return new Output<>(path, new RowOutput(CsvEncoding.ofOutput(options)));
     }

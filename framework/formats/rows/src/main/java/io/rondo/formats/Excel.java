@@ -29,7 +29,7 @@ public final class Excel {
         return rows(path, type, sheet, CsvOptions.DEFAULT);
     }
 
-    /** The same with options on the header, on rows to skip, on nulls and on the decimal mark of texts. Those on how text is cut and decoded have no effect. */
+    /** Reads a part of each workbook, with options for the header, skipped rows, nulls and the decimal mark. Those for splitting and decoding text have no effect. */
     public static <R> Input<Long, R> rows(String path, Class<R> type, String sheet, CsvOptions options) {
         return new SheetInput<>(type, sheet, options).at(path);
     }

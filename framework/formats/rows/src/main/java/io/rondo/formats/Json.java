@@ -64,7 +64,7 @@ public final class Json {
         return rows(path, NonFinite.TEXT);
     }
 
-    /** The same with a choice for the numbers that JSON lacks. */
+    /** Writes the values as JSON, with a choice of how to write NaN and the infinities. */
     public static Output<Object, Record> rows(String path, NonFinite numbers) {
         return new Output<>(path, new RowOutput(new JsonEncoding(numbers == NonFinite.NULL)));
     }

@@ -304,6 +304,7 @@ public enum SettingKey {
             "0",
             SettingRule.count(0),
             "The most reduce tasks of a job that run at once; 0 means no limit."),
+    /** @since 0.7.0 */
     REUSED_ID(
             "rondo.reused-id",
             "warn",

@@ -51,7 +51,7 @@ public final class Rows {
         return read(plan, path, "");
     }
 
-    /** The same for a sheet, a table or a range of workbooks. */
+    /** Reads a sheet, a table or a range of workbooks. */
     public static Rows read(Plan plan, String path, String sheet) {
         return of(plan.read(input(path, describe(plan, path, sheet))));
     }
@@ -69,7 +69,7 @@ public final class Rows {
         return describe(plan, path, "");
     }
 
-    /** The same for a sheet, a table or a range of workbooks. */
+    /** Finds the columns of a sheet, a table or a range of workbooks, once for the job. */
     public static Table describe(Plan plan, String path, String sheet) {
         return atSubmission(
                 plan,

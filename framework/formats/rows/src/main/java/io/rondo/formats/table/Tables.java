@@ -59,9 +59,9 @@ public interface Tables {
     }
 
     /**
-     * The same tables, whose sinks read some values otherwise.
+     * The same tables, with rules for how their sinks interpret times and text.
      *
-     * @param zone that of the times without one, in columns that have zones
+     * @param zone assumed for a time without a zone that goes into a column with a zone
      * @param ofFiles whether a text such as {@code \x01ff} stands for bytes in a binary column
      * @since 0.7.0
      */
