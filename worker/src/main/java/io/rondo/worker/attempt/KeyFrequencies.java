@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the most frequent key of a task's partitions in a sample of their records. Each sample stands for the records up to
- * the next one, and the distance grows with the records so far. So a million records cost a few hundred samples.
+ * the next one, and the distance grows with the records so far. So a million records cost about a thousand samples.
  *
  * <p>Samples are told apart by hashes of their bytes or columns. Only the key that is reported becomes an object, after the
  * task's last record. For one thread.
