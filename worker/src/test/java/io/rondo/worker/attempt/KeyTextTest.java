@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class KeyTextTest {
-    private record Shop(String city, int number) {
+    record Shop(String city, int number) {
         @Override
         public String toString() {
             throw new AssertionError();
