@@ -12,12 +12,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.apache.curator.RetryLoop;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.api.ACLProvider;
 import org.apache.curator.framework.state.SessionConnectionStateErrorPolicy;
 import org.apache.curator.retry.RetryNTimes;
 import org.apache.curator.utils.ZookeeperFactory;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
@@ -131,6 +133,7 @@ final class CuratorClients {
         client.start();
         try {
             await(client, served, address);
+            requireVersion(client, address);
             boolean ownEnsemble = credential != null && hasAllRights(client);
             if (ownEnsemble) { // the default list would make the server log warnings about the scheme of all rights
                 access.rights = credential.access();
@@ -139,6 +142,25 @@ final class CuratorClients {
         } catch (RuntimeException e) {
             client.close();
             throw e;
+        }
+    }
+
+    /**
+     * An older server grants a session, but lacks the persistent watches by which leaders learn of members. Its version is told only
+     * by a command that may be turned off, so it gets a harmless request that came with the same release.
+     */
+    private static void requireVersion(CuratorFramework client, String address) {
+        try {
+            RetryLoop.callWithRetry(
+                    client.getZookeeperClient(),
+                    () -> client.getZookeeperClient().getZooKeeper().getEphemerals());
+        } catch (KeeperException.UnimplementedException e) {
+            throw RondoException.user(
+                    "bad-zookeeper",
+                    "ZooKeeper at " + address + " is too old: Rondo needs 3.6 or newer. Upgrade the ensemble, or give"
+                            + " rondo.zookeeper the servers of bin/zookeeper.");
+        } catch (Exception e) {
+            throw cannotAsk(e);
         }
     }
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -16,6 +17,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * of one.
  */
 final class FaultyProxy implements AutoCloseable {
+    /** In a request, after its length and its number. */
+    private static final int TYPE_AT = 2 * Integer.BYTES;
+
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final DaemonThreads threads = new DaemonThreads("proxy");
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
@@ -24,6 +28,7 @@ final class FaultyProxy implements AutoCloseable {
     private volatile boolean dropping;
     private volatile String trigger;
     private volatile boolean broken;
+    private volatile int firstUnknown = Integer.MAX_VALUE;
 
     FaultyProxy(int serverPort) throws IOException {
         this.serverPort = serverPort;
@@ -57,6 +62,10 @@ final class FaultyProxy implements AutoCloseable {
                     trigger = null;
                     dropping = true;
                 }
+                ByteBuffer packet = ByteBuffer.wrap(buffer);
+                if (!replies && n >= TYPE_AT + Integer.BYTES && packet.getInt(TYPE_AT) >= firstUnknown) {
+                    packet.putInt(TYPE_AT, Integer.MAX_VALUE);
+                }
                 if (!(replies && dropping)) {
                     to.getOutputStream().write(buffer, 0, n);
                 }
@@ -69,6 +78,11 @@ final class FaultyProxy implements AutoCloseable {
         } catch (IOException e) {
             open.remove(from); // cut
         }
+    }
+
+    /** Makes the server answer as an older one, which knows no requests of this type or a higher one. For small requests only. */
+    void hideRequestsFrom(int type) {
+        firstUnknown = type;
     }
 
     void dropReplies() {

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,6 +62,25 @@ class SharedEnsembleTest {
 
     private static Member member(String id) {
         return new Member(id, "storage", "a:1", "a:2", "a", "default", 1.0, "1");
+    }
+
+    /** These requests came with 3.6 and with 3.7. */
+    @Test
+    void aServerBefore36IsRefusedAndOneOf36Serves() throws Exception {
+        try (FaultyProxy older =
+                new FaultyProxy(Integer.parseInt(server.connectString().replaceFirst(".*:", "")))) {
+            var settings = new ZooKeeperSettings("127.0.0.1:" + older.port() + "/own", Duration.ofSeconds(20), SECRET);
+            older.hideRequestsFrom(OpCode.getEphemerals);
+            RondoException refusal = assertThrows(
+                    RondoException.class,
+                    () -> ZooKeeperCoordination.await(settings).close());
+            assertEquals("bad-zookeeper", refusal.code());
+            assertTrue(refusal.getMessage().contains("3.6 or newer"), refusal.getMessage());
+
+            older.hideRequestsFrom(OpCode.whoAmI);
+            ZooKeeperCoordination.await(settings).close();
+            assertEquals(List.of(), neighbour.allowed("/own/rondo"));
+        }
     }
 
     @Test
