@@ -37,7 +37,7 @@ final class Deletion {
                 .build();
         Set<String> deleted = server.ask(
                 bucket.withKey(keys.get(0)),
-                "deleted",
+                Operation.DELETE,
                 client -> client.deleteObjects(request).deleted().stream()
                         .map(DeletedObject::key)
                         .collect(Collectors.toSet()));
@@ -51,7 +51,7 @@ final class Deletion {
 
     private void deleteAlone(String key) throws IOException {
         Location object = bucket.withKey(key);
-        server.ask(object, "deleted", client -> {
+        server.ask(object, Operation.DELETE, client -> {
             try {
                 var answer = client.deleteObject(
                         request -> request.bucket(bucket.bucket()).key(key));

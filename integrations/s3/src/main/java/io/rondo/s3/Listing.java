@@ -40,7 +40,7 @@ final class Listing {
         } else if (key.equals(location.prefix())) {
             return asDirectory();
         }
-        return server.ask(location, "read", client -> {
+        return server.ask(location, Operation.READ, client -> {
             try {
                 HeadObjectResponse head = client.headObject(
                         request -> request.bucket(location.bucket()).key(key));
@@ -70,7 +70,7 @@ final class Listing {
     }
 
     private Optional<Entry> asDirectory() throws IOException {
-        boolean exists = server.ask(location, "read", client -> {
+        boolean exists = server.ask(location, Operation.FIND, client -> {
             try {
                 ListObjectsV2Response page = list(client, null, 1, null);
                 return location.key().isEmpty() || !page.contents().isEmpty() || page.isTruncated();
@@ -117,7 +117,7 @@ final class Listing {
     }
 
     private ListObjectsV2Response page(String delimiter, String token) throws IOException {
-        return server.ask(location, "listed", client -> list(client, delimiter, null, token));
+        return server.ask(location, Operation.LIST, client -> list(client, delimiter, null, token));
     }
 
     /** Asks once for a page of the keys below the location. All arguments but the client may be null. */

@@ -85,7 +85,7 @@ final class Refusals {
                 : Objects.requireNonNullElse(root.getMessage(), root.getClass().getSimpleName());
     }
 
-    static RondoException unreachable(Exception failure, Access access, Location location, String verb) {
+    static RondoException unreachable(Exception failure, Access access, Location location, Operation operation) {
         String trouble = causes(failure)
                         .anyMatch(cause ->
                                 cause instanceof CertificateException || cause instanceof SSLPeerUnverifiedException)
@@ -96,7 +96,7 @@ final class Refusals {
                 : " does not answer (" + reason(failure) + "). "
                         + access.advice("Check AWS_ENDPOINT_URL and the network.");
         return RondoException.user(
-                "bucket-unreachable", location + " cannot be " + verb + ": " + access.server() + trouble);
+                "bucket-unreachable", location + " cannot be " + operation.verb + ": " + access.server() + trouble);
     }
 
     static RondoException noCredentials(Access access) {
@@ -114,8 +114,8 @@ final class Refusals {
                         + access.advice("Set AWS_ENDPOINT_URL to a server for S3."));
     }
 
-    static RondoException of(S3Exception e, Access access, Location location, String verb) {
-        String start = location + " cannot be " + verb + ": ";
+    static RondoException of(S3Exception e, Access access, Location location, Operation operation) {
+        String start = location + " cannot be " + operation.verb + ": ";
         String server = access.server();
         String code = code(e);
         if (code.equals("NoSuchBucket")) {
@@ -153,7 +153,7 @@ final class Refusals {
                 .map(wrong -> RondoException.user(
                         "bucket-credentials-wrong",
                         start + server + wrong.fault + access.advice(wrong.advice + " or the profile.")))
-                .orElseGet(() -> ofRequest(e, access, start));
+                .orElseGet(() -> ofRequest(e, access, location, operation, start));
     }
 
     private record WrongKey(String fault, String advice) {}
@@ -170,7 +170,8 @@ final class Refusals {
                 : Optional.empty();
     }
 
-    private static RondoException ofRequest(S3Exception e, Access access, String start) {
+    private static RondoException ofRequest(
+            S3Exception e, Access access, Location location, Operation operation, String start) {
         String server = access.server();
         if (code(e).equals("InvalidObjectState")) {
             return RondoException.user("bucket-refused", start + "it is archived. Restore it first.");
@@ -187,9 +188,16 @@ final class Refusals {
         } else if (e.statusCode() == 403 || e.statusCode() == 401) {
             return RondoException.user(
                     "access-denied",
-                    start + server + " denies access. "
-                            + access.advice("Check the bucket's policy, and whose credentials are in use. Some buckets"
-                                    + " need AWS_SERVER_SIDE_ENCRYPTION or AWS_REQUEST_PAYER."));
+                    start + server + " denies access. " + operation.needs() + " "
+                            + access.advice(
+                                    "Compare the policy with the one in docs/reference/buckets.md, and check whose"
+                                            + " credentials are in use. Some buckets need AWS_SERVER_SIDE_ENCRYPTION or"
+                                            + " AWS_REQUEST_PAYER."));
+        } else if (e.statusCode() == 405 && location.bucket().endsWith("--table-s3")) {
+            return RondoException.user(
+                    "bucket-refused",
+                    start + "it belongs to S3 Tables, which lists no files, so Rondo cannot write there. Keep the table"
+                            + " in an ordinary bucket.");
         }
         return RondoException.user(
                 "bucket-refused",

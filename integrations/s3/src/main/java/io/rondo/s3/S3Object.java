@@ -38,7 +38,7 @@ final class S3Object {
     }
 
     Optional<Content> get(int longest) throws IOException {
-        return server.ask(location, "read", client -> {
+        return server.ask(location, Operation.READ, client -> {
             try (var body = open(client, null, null)) {
                 return Optional.of(new Whole(
                         readAtMost(longest, body), Answers.eTag(body.response().eTag())));
@@ -81,7 +81,7 @@ final class S3Object {
     void read(String identity, long position, Blocks target) throws IOException {
         RangeRead range = new RangeRead(identity, position, target);
         while (target.missing() > 0) {
-            if (!server.call(location, "read", range::advance)) {
+            if (!server.call(location, Operation.READ, range::advance)) {
                 throw new IOException("the input " + location + " was replaced after the job was submitted");
             }
         }
@@ -159,7 +159,7 @@ final class S3Object {
         PutObjectRequest request = putting(content).build();
         server.ask(
                 location,
-                "written",
+                Operation.WRITE,
                 client -> Answers.eTag(client.putObject(request, content.body()).eTag()));
     }
 
@@ -192,7 +192,7 @@ final class S3Object {
     }
 
     private boolean putIf(PutObjectRequest request, PartBuffer content) throws IOException {
-        return server.ask(location, "written", client -> {
+        return server.ask(location, Operation.WRITE, client -> {
             try {
                 Answers.eTag(client.putObject(request, content.body()).eTag());
                 return true;

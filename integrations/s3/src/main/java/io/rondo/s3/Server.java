@@ -74,26 +74,26 @@ final class Server {
     /**
      * For a request that may be a command's first. If the server has never answered, the endpoint is probably wrong,
      * and the user is soon told.
-     *
-     * @param verb completes "cannot be", such as "listed"
      */
-    <T> T ask(Location location, String verb, Request<T> request) throws IOException {
-        return send(location, verb, request, true);
+    <T> T ask(Location location, Operation operation, Request<T> request) throws IOException {
+        return send(location, operation, request, true);
     }
 
     /** For a request of a running job, whose endpoint is known to be right. */
-    <T> T call(Location location, String verb, Request<T> request) throws IOException {
-        return send(location, verb, request, false);
+    <T> T call(Location location, Operation operation, Request<T> request) throws IOException {
+        return send(location, operation, request, false);
     }
 
-    private <T> T send(Location location, String verb, Request<T> request, boolean mayBeFirst) throws IOException {
+    private <T> T send(Location location, Operation operation, Request<T> request, boolean mayBeFirst)
+            throws IOException {
         BoundedWait wait = new BoundedWait();
         try (wait) {
-            return repeat(location, verb, request, mayBeFirst);
+            return repeat(location, operation, request, mayBeFirst);
         }
     }
 
-    private <T> T repeat(Location location, String verb, Request<T> request, boolean mayBeFirst) throws IOException {
+    private <T> T repeat(Location location, Operation operation, Request<T> request, boolean mayBeFirst)
+            throws IOException {
         S3Client sender = client(location);
         RetryPolicy retries = new RetryPolicy();
         while (true) {
@@ -105,7 +105,7 @@ final class Server {
                 throw Refusals.webPage(access, location);
             } catch (SdkException | IOException e) {
                 if (Thread.currentThread().isInterrupted()) {
-                    throw new InterruptedIOException("interrupted while " + location + " was " + verb);
+                    throw new InterruptedIOException("interrupted while " + location + " was " + operation.verb);
                 }
                 for (Throwable cause = e; cause != null; cause = cause.getCause()) {
                     if (cause instanceof RondoException worded) {
@@ -115,18 +115,19 @@ final class Server {
                 if (e instanceof S3Exception answer) {
                     hasAnswered = true;
                     if (!Refusals.isTemporary(answer)) {
-                        throw Refusals.of(answer, access, location, verb);
+                        throw Refusals.of(answer, access, location, operation);
                     }
                 }
                 if (mayBeFirst
                         && !hasAnswered
                         && (Refusals.isTimeout(e) || Refusals.isUnreachable(e))
                         && retries.hasLasted(RetryPolicy.AT_FIRST)) {
-                    throw Refusals.unreachable(e, access, location, verb);
+                    throw Refusals.unreachable(e, access, location, operation);
                 }
                 if (retries.hasLasted(RetryPolicy.LONGEST)) {
-                    throw new IOException(location + " cannot be " + verb + ": " + access.server() + " has failed for "
-                            + RetryPolicy.LONGEST.toMinutes() + " minutes, at last with " + Refusals.reason(e));
+                    throw new IOException(
+                            location + " cannot be " + operation.verb + ": " + access.server() + " has failed for "
+                                    + RetryPolicy.LONGEST.toMinutes() + " minutes, at last with " + Refusals.reason(e));
                 }
                 retries.pause();
             }

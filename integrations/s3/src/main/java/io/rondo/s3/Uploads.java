@@ -35,7 +35,7 @@ final class Uploads {
     String begin() throws IOException {
         return server.call(
                 location,
-                "written",
+                Operation.WRITE,
                 client -> Answers.present(client.createMultipartUpload(request -> request.bucket(location.bucket())
                                 .key(location.key())
                                 .serverSideEncryption(server.encryption())
@@ -54,8 +54,10 @@ final class Uploads {
                 .contentMD5(location.isInDirectoryBucket() ? null : part.md5())
                 .checksumCRC32(location.isInDirectoryBucket() ? part.crc32() : null)
                 .build();
-        return whilePending(client ->
-                        Answers.eTag(client.uploadPart(request, part.body()).eTag()))
+        return whilePending(
+                        Operation.WRITE,
+                        client -> Answers.eTag(
+                                client.uploadPart(request, part.body()).eTag()))
                 .orElseThrow(() -> new IOException("the upload of " + location + " was aborted while it was written"));
     }
 
@@ -77,7 +79,7 @@ final class Uploads {
                     .uploadId(id)
                     .partNumberMarker(marker)
                     .build();
-            Optional<ListPartsResponse> page = whilePending(client -> {
+            Optional<ListPartsResponse> page = whilePending(Operation.LIST_PARTS, client -> {
                 ListPartsResponse answer = client.listParts(request);
                 Answers.present(answer.isTruncated());
                 return answer;
@@ -114,7 +116,7 @@ final class Uploads {
                     .checksumCRC32(known == null ? null : known.checksumCRC32())
                     .build());
         }
-        return whilePending(client -> {
+        return whilePending(Operation.WRITE, client -> {
                     String tag = client.completeMultipartUpload(request -> request.bucket(location.bucket())
                                     .key(location.key())
                                     .uploadId(id)
@@ -130,7 +132,7 @@ final class Uploads {
     }
 
     void abort(String id) throws IOException {
-        whilePending(client -> {
+        whilePending(Operation.ABORT_UPLOAD, client -> {
             var answer = client.abortMultipartUpload(request -> request.bucket(location.bucket())
                             .key(location.key())
                             .uploadId(id))
@@ -150,8 +152,8 @@ final class Uploads {
     }
 
     /** Empty if the upload is not pending. */
-    private <T> Optional<T> whilePending(Server.Request<T> request) throws IOException {
-        return server.call(location, "written", client -> {
+    private <T> Optional<T> whilePending(Operation operation, Server.Request<T> request) throws IOException {
+        return server.call(location, operation, client -> {
             try {
                 return Optional.of(request.send(client));
             } catch (S3Exception e) {
@@ -189,7 +191,7 @@ final class Uploads {
                 .build();
         while (true) {
             ListMultipartUploadsRequest request = next;
-            ListMultipartUploadsResponse page = server.ask(location, "listed", client -> {
+            ListMultipartUploadsResponse page = server.ask(location, Operation.LIST_UPLOADS, client -> {
                 ListMultipartUploadsResponse answer = client.listMultipartUploads(request);
                 Answers.present(answer.isTruncated());
                 return answer;

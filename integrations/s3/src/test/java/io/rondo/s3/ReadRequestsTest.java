@@ -75,6 +75,14 @@ class ReadRequestsTest {
     }
 
     @Test
+    void theBucketOfAnS3TableIsNamed() {
+        proxy.on(request -> true).answer(Reply.error(405, "MethodNotAllowed"));
+        String outcome = assertThrows(RondoException.class, () -> storage().list("s3://0f3a--table-s3/data"))
+                .getMessage();
+        assertTrue(outcome.contains("S3 Tables"), outcome);
+    }
+
+    @Test
     void aWebPageIsNoObject() throws IOException {
         Reply page = Reply.xml(200, "<html><br></html>").with("Content-Type", "text/html; charset=utf-8");
         proxy.on(request -> true).answer(page);

@@ -84,6 +84,7 @@ class BucketDemandsTest {
     @AfterEach
     void close() throws IOException {
         settings.close();
+        System.clearProperty("aws.sessionToken");
         proxy.close();
     }
 
@@ -231,6 +232,45 @@ class BucketDemandsTest {
         assertEquals(List.of("text\n"), BucketJobs.read(at("in")));
         assertTrue(refusal(at("out")).contains("denies access"));
         proxy.requests().forEach(request -> assertEquals(null, request.header("Authorization")));
+    }
+
+    /** Takes a key that MinIO restricts to the manual's policy, without one of its permissions. */
+    private void useTheManualsPolicy(String without) throws IOException {
+        String manual = Files.readString(Path.of("../docs/reference/buckets.md"));
+        String policy = manual.split("```json", 2)[1].split("```", 2)[0].replace(":shop", ":" + bucket);
+        server.newKey(policy.replace('"' + without + '"', "\"s3:GetBucketLocation\""))
+                .forEach(System::setProperty);
+    }
+
+    @Test
+    void theManualsPolicySuffices() throws Exception {
+        useTheManualsPolicy("");
+        writesAndReplaces();
+        BucketJobs.run(BucketJobs.S3, BucketJobs.FileJob.class, List.of(at("one/file")), "whole", () -> {});
+        assertEquals("whole", server.text(bucket, "one/file"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "s3:ListBucket",
+                "s3:ListBucketMultipartUploads",
+                "s3:GetObject",
+                "s3:PutObject",
+                "s3:DeleteObject",
+                "s3:ListMultipartUploadParts",
+                "s3:AbortMultipartUpload"
+            })
+    void aMissingPermissionIsNamed(String permission) throws IOException {
+        useTheManualsPolicy(permission);
+        String message = refusal(at("out"));
+        Reply left = server.send("GET", "/" + bucket, Map.of("uploads", ""), new byte[0]);
+        for (int i = 0; i < left.elements("Key").size(); i++) { // MinIO would list them in each other bucket too
+            Map<String, String> upload =
+                    Map.of("uploadId", left.elements("UploadId").get(i));
+            server.send("DELETE", "/" + bucket + "/" + left.elements("Key").get(i), upload, new byte[0]);
+        }
+        assertTrue(message.matches("(?s).*The request needs " + permission + "\\b.*"), message);
     }
 
     @ParameterizedTest

@@ -164,6 +164,21 @@ public final class ObjectServer implements Endpoint, AutoCloseable {
         return "http://" + HOST + ":" + catalogPort;
     }
 
+    /** Returns the system properties of a temporary key of MinIO, which may do only what the policy allows. */
+    public Map<String, String> newKey(String policy) {
+        String form = Signer.encodeQuery(Map.of("Action", "AssumeRole", "Version", "2011-06-15", "Policy", policy));
+        Map<String, String> headers =
+                Map.of("Host", HOST + ":" + port, "Content-Type", "application/x-www-form-urlencoded");
+        Reply key = send(Signer.sign("sts", "POST", "/", headers, form.getBytes(UTF_8)));
+        if (key.status() != 200) {
+            throw new AssertionError(key.toString());
+        }
+        return Map.of(
+                "aws.accessKeyId", key.elements("AccessKeyId").get(0),
+                "aws.secretAccessKey", key.elements("SecretAccessKey").get(0),
+                "aws.sessionToken", key.elements("SessionToken").get(0));
+    }
+
     /** Makes an empty bucket, and returns its name. */
     public String newBucket() {
         return newBucket("");

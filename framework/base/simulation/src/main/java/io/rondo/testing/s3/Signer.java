@@ -31,6 +31,10 @@ final class Signer {
     }
 
     static Request sign(String method, String target, Map<String, String> given, byte[] body) {
+        return sign("s3", method, target, given, body);
+    }
+
+    static Request sign(String service, String method, String target, Map<String, String> given, byte[] body) {
         Request unsigned = new Request(method, target, given, body);
         String time = TIME.format(Instant.now());
         String bodyHash = hash(body);
@@ -48,7 +52,7 @@ final class Signer {
         String canonical = String.join(
                 "\n", method, encodePath(unsigned.path()), encodeQuery(unsigned.query()), lines, names, bodyHash);
 
-        List<String> scopeParts = List.of(time.substring(0, 8), ObjectServer.REGION, "s3", "aws4_request");
+        List<String> scopeParts = List.of(time.substring(0, 8), ObjectServer.REGION, service, "aws4_request");
         byte[] key = ("AWS4" + ObjectServer.SECRET_KEY).getBytes(UTF_8);
         for (String part : scopeParts) {
             key = mac(key, part);
@@ -66,7 +70,7 @@ final class Signer {
         return encode(path).replace("%2F", "/");
     }
 
-    private static String encodeQuery(Map<String, String> query) {
+    static String encodeQuery(Map<String, String> query) {
         return new TreeMap<>(query)
                 .entrySet().stream()
                         .map(parameter -> parameter.getKey() + "=" + encode(parameter.getValue()))
