@@ -31,8 +31,15 @@ record TaskUser(int id, int killer) {
     private static final int KILL_ATTEMPTS = 10;
     private static final Path PERL = Path.of("/usr/bin/perl");
     /** The worker's other variables may contain credentials. */
-    private static final Set<String> INHERITED =
-            Set.of("PATH", "LANG", "LC_ALL", "TZ", "JAVA_HOME", "HADOOP_CONF_DIR", ProcessGroup.NO_METADATA);
+    private static final Set<String> INHERITED = Set.of(
+            "PATH",
+            "LANG",
+            "LC_ALL",
+            "TZ",
+            "JAVA_HOME",
+            "HADOOP_CONF_DIR",
+            "HADOOP_USER_NAME",
+            ProcessGroup.NO_METADATA);
 
     /** Runs a shell script as this user, without capabilities and without a way to gain any. */
     private List<String> shell(String script, List<String> arguments) {

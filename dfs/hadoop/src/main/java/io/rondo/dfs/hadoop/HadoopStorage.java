@@ -101,10 +101,6 @@ public final class HadoopStorage implements OutputStorage {
     /** Loaded when it is needed, as that takes a third of a second. */
     private static final class Shared {
         static final Configuration CONFIGURATION = SiteConfiguration.ofEnvironment();
-
-        static {
-            HadoopLogin.ensure();
-        }
     }
 
     private FileSystem system(Path path) throws IOException {
@@ -304,7 +300,7 @@ public final class HadoopStorage implements OutputStorage {
         FileContext context = context(path);
         try {
             EnumSet<CreateFlag> flags = EnumSet.of(CreateFlag.CREATE, CreateFlag.SYNC_BLOCK);
-            return new HadoopOutputFile(context.create(path, flags, Options.CreateOpts.donotCreateParent()), context);
+            return new HadoopOutputFile(context.create(path, flags, CreateOptions.of(configuration())), context);
         } catch (org.apache.hadoop.fs.FileAlreadyExistsException e) {
             throw new FileAlreadyExistsException(uri);
         } catch (IOException e) {

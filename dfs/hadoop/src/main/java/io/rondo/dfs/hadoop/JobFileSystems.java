@@ -1,6 +1,5 @@
 package io.rondo.dfs.hadoop;
 
-import io.rondo.base.security.TaskUserMark;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.storage.RondoStorage;
 import io.rondo.dfs.storage.Storages;
@@ -72,9 +71,7 @@ public final class JobFileSystems {
      * @param addresses by which paths name that job's own store, separated by commas; may be null
      */
     public static void useThoseOfThread(String addresses) {
-        if (TaskUserMark.isSet()) {
-            HadoopLogin.ensure();
-        }
+        HadoopLogin.ensure();
         JobStorages.find().ifPresent(storages -> {
             Lent lent = new Lent(storages, addresses == null ? List.of() : ClusterAddresses.addresses(addresses));
             LENT.addFirst(lent);

@@ -13,6 +13,7 @@ final class SiteConfiguration {
     private SiteConfiguration() {}
 
     static Configuration ofEnvironment() {
+        HadoopLogin.ensure();
         String directory = System.getenv("HADOOP_CONF_DIR");
         return directory == null || directory.isEmpty() ? new Configuration() : of(new File(directory));
     }

@@ -59,6 +59,35 @@ class HadoopStorageTest extends StorageContract {
         slices.forEach(slice -> assertEquals(1, slice.hosts().size()));
     }
 
+    @Test
+    void aNewFileFollowsTheClientsSettings(@TempDir File site) throws IOException {
+        Configuration settings = new Configuration(false);
+        settings.set("dfs.replication", "2");
+        settings.set("dfs.blocksize", "3m");
+        settings.set("dfs.checksum.type", "CRC32");
+        settings.set("dfs.bytes-per-checksum", "1024");
+        try (OutputStream out = new FileOutputStream(new File(site, "hdfs-site.xml"))) {
+            settings.writeXml(out);
+        }
+        assertEquals(
+                List.of(2L, 3L << 20, "CRC32:1024"),
+                layoutOfNewFile(new HadoopStorage(SiteConfiguration.of(site)), "/as-the-client-says"));
+    }
+
+    @Test
+    void withoutThemItFollowsTheNameNodes() throws IOException {
+        assertEquals(List.of(1L, 1L << 20, "CRC32C:512"), layoutOfNewFile(storage(), "/as-the-server-says"));
+    }
+
+    private List<Object> layoutOfNewFile(OutputStorage storage, String path) throws IOException {
+        try (var file = storage.create(root() + path)) {
+            file.write(new byte[1], 0, 1);
+        }
+        var status = SharedHdfs.client().getFileStatus(new Path(path));
+        var checksum = SharedHdfs.client().getFileChecksum(new Path(path)).getChecksumOpt();
+        return List.of((long) status.getReplication(), status.getBlockSize(), checksum.toString());
+    }
+
     /** Copying tools preserve modification times, so time and length alone do not identify a file. */
     @Test
     void aFileReplacedByOneOfItsLengthAndTimeIsNoticed() throws IOException {

@@ -4,6 +4,7 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.integration.Integrations;
 import io.rondo.client.engine.MainLauncher.Launch;
+import io.rondo.dfs.hadoop.HadoopLogin;
 import io.rondo.mapreduce.classes.LibraryOrder;
 import io.rondo.mapreduce.client.Refusals;
 import io.rondo.mapreduce.client.RondoProvider;
@@ -73,6 +74,7 @@ final class ClientDefaults {
         loader.setOrder(LibraryOrder.of(site));
         Configuration.addDefaultResource(RESOURCE);
         extendClassPath(loader.site());
+        HadoopLogin.ensure();
         return inStore;
     }
 
