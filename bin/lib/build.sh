@@ -53,7 +53,7 @@ build() { # name, modules, a profile that has them
       fail "Rondo is not built yet and there is no javac to build it: this Java is a JRE. Install a JDK 17 or newer."
     printf 'Building Rondo, once (%s)...\n' "$1" >&2
     local started unfinished=$root/.rondo/$1.unfinished afresh='' module directory required
-    started=$(mktemp)
+    started=$(make_temporary)
     resource_names >"$started"
     if [ -e "$unfinished" ]; then afresh=clean; fi # Maven takes what a stopped compiler left for complete
     if [ -f "$stamp" ] && ! cmp -s "$started" "$stamp"; then afresh=clean; fi # and goes on packing a resource that is gone

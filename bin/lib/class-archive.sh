@@ -3,12 +3,19 @@
 
 # Makes an archive of the classes that small jobs load: an AOT cache from Java 25 on, which also has them linked, and else one for class
 # data sharing. A job starts in less than half the time with it. The archive is valid for these jars, their directory and this Java only,
-# so it is made again when one of them has changed. Without a valid one the JVM loads classes from the jars.
+# so it is made again when one of them has changed. Without a valid one the JVM loads classes from the jars. Sets classpath to those jars.
 archive_classes() {
-  local key version directory=$root/.rondo${preloaded:+/with-$preloaded}
+  local name key version directory=$root/.rondo${preloaded:+/with-$preloaded}
+  classpath=''
+  for name in engine $preloaded; do add_to_classpath "$name"; done
   key=$(class_archive_key)
   use_class_archive "$directory" "$key" && return 0
-  if ! is_writable "$directory"; then # who may only read Rondo keeps an archive of their own
+  if ! is_writable "$directory"; then # who may only read Rondo keeps an archive of their own, but no second one
+    if [ -n "$preloaded" ]; then
+      preloaded='' training=()
+      archive_classes
+      return
+    fi
     [ -n "${XDG_CACHE_HOME:-${HOME:-}}" ] || return 0
     directory=${XDG_CACHE_HOME:-$HOME/.cache}/rondo/$(printf '%s' "$HOSTNAME $root" | cksum | tr ' ' -)
     use_class_archive "$directory" "$key" && return 0
@@ -27,18 +34,14 @@ archive_classes() {
   unlock
 }
 
-# The JVM compares only the sizes and times of jars, and those of all installations have the same time. It takes them in the order of
-# their directory.
+# The JVM compares only the sizes and times of jars, and those of all installations have the same time.
 class_archive_key() {
   local name
   {
-    printf '%s\n' "$root"
+    printf '%s\n' "$classpath"
     identify_java
     if [ -n "$installed" ]; then
-      for name in engine $preloaded; do
-        jars_in_order "$jars/$name"
-        cksum "$jars/$name"/rondo-*.jar | LC_ALL=C sort
-      done
+      for name in engine $preloaded; do cksum "$jars/$name"/rondo-*.jar | LC_ALL=C sort; done
     else
       date -r "$jars/engine/stamp" +%s
     fi
@@ -56,10 +59,6 @@ identify_java() {
   printf '%s\n' "$home"
   if [ -r "$home/release" ]; then printf '%s\n' "$(<"$home/release")"; fi
   date -r "$home/lib/modules" +%s 2>/dev/null || true
-}
-
-jars_in_order() { # directory
-  (cd "$1" && find . -name '*.jar')
 }
 
 archive_size() { # directory
@@ -95,11 +94,17 @@ announces_archive() {
   [[ -z $preloaded || -t 2 ]]
 }
 
+linked_classpath() { # the directory that has the link
+  local jars=$1 classpath=''
+  add_to_classpath jars
+  printf '%s' "$classpath"
+}
+
 make_class_archive() { # directory, Java's major version
   local work name=classes.jsa trained=$classpath
   if announces_archive; then printf 'Preparing a quick start at this place, once...\n' >&2; fi
   rm -f "$1/classes.of" "$1/classes.jsa" "$1/classes.aot" || return 1
-  work=$(mktemp -d) || return 0
+  work=$(make_temporary -d) || return 0
   engine_flags 256
   if [ "$2" -ge 25 ]; then
     name=classes.aot
@@ -115,12 +120,12 @@ make_class_archive() { # directory, Java's major version
   # Java 17 archives no class of a jar whose real path would be escaped in a URL, as a space is. So the run takes copies, through a link
   # that leads to the real jars afterwards.
   if [[ $jars == *[!A-Za-z0-9/._-]* ]] && cp -pR "$jars/engine" "$work/jars" && ln -sfn "$work/jars" "$1/jars"; then
-    trained=$(jars_in_order "$jars/engine" | LINK=$1/jars awk '{ print ENVIRON["LINK"] substr($0, 2) }' | paste -s -d : -)
+    trained=$(linked_classpath "$1")
   fi
   # The user's settings may name a cluster or certificates, so the run has a home of its own.
   if RONDO_SETTINGS='' HADOOP_CONF_DIR='' RONDO_USER_HOME='' RONDO_CLASS_ARCHIVE='' "$java" "${flags[@]}" "${common_flags[@]}" \
     -Duser.home="$work" -Djava.util.logging.config.file="$root/bin/lib/logging.properties" -cp "$trained" \
-    "${training[@]}" "$work" </dev/null >/dev/null 2>&1; then
+    "${training[@]:-io.rondo.cli.TrainingRun}" "$work" </dev/null >/dev/null 2>&1; then
     # The first move may be a copy, which the tasks of a running worker must not see half done. The archive's time must come from
     # the same clock as that of classes.of.
     { mv -f "$work/$name" "$1/$name.new" && touch "$1/$name.new" && mv -f "$1/$name.new" "$1/$name"; } 2>/dev/null || rm -f "$1/$name.new"

@@ -5,7 +5,7 @@
 
 set -euo pipefail
 root=$(cd "${BASH_SOURCE[0]%/*}/../.." && pwd -P)
-installed='' jars=$root/.rondo archive='' preloaded='' machine_processors='' training=(io.rondo.cli.TrainingRun)
+installed='' jars=$root/.rondo archive='' preloaded='' machine_processors='' training=()
 if [ -d "$root/lib/engine" ]; then installed=1 jars=$root/lib; fi
 
 json=
@@ -54,6 +54,19 @@ find_java() {
 
 is_writable() { # directory, which is made if it is missing
   mkdir -p "$1" 2>/dev/null && [ -w "$1" ]
+}
+
+# mktemp follows TMPDIR, also where that leads nowhere.
+make_temporary() { # options of mktemp
+  mktemp "$@" 2>/dev/null || TMPDIR=/tmp mktemp "$@"
+}
+
+# Java ignores TMPDIR. It counts only where Java's own directory is of no use, so that spills and run records stay where they were.
+follow_tmpdir() { # Java's own directory
+  if [[ ! (-d $1 && -w $1) && -n ${TMPDIR:-} ]] && is_writable "$TMPDIR"; then
+    [[ $TMPDIR == /* ]] || TMPDIR=$PWD/$TMPDIR # tasks have other working directories
+    common_flags+=("-Djava.io.tmpdir=$TMPDIR")
+  fi
 }
 
 # One build, or one run for a class archive, at a time. The lock is the kernel's, on an open directory: it ends with the processes that
@@ -168,6 +181,7 @@ add_flags all
 if [[ $OSTYPE == darwin* ]]; then add_flags macos; fi
 common_flags=("${flags[@]}")
 if [ -t 1 ]; then common_flags+=(-Dio.rondo.terminal-output=true); fi # see Terminal.java
+follow_tmpdir /tmp
 
 engine_flags() { # heap in MiB, by default that of a local job; the user's options may limit it
   heap_is_chosen=${RONDO_HEAP_MB:-}
@@ -258,21 +272,21 @@ prepare() {
     if [ -f "$root/$descriptor" ]; then modules=$modules,${descriptor%/*}; fi
   done
   build engine "$modules"
-  classpath="$jars/engine/*"
-  if [ -n "$preloaded" ]; then add_to_classpath "$preloaded"; fi
   archive_classes
 }
 
 # Called before prepare, for a command that is sure to need an integration. An archive saves little on classes that are not on the class
 # path, so these jars go there, and get a second archive. That is only worth making where it lasts, and where the first needs no copies.
 preload() { # integration, the main class and arguments of another training run
-  if [[ $jars != *[!A-Za-z0-9/._-]* ]] && [[ -z $installed || -d $jars/$1 ]] && is_writable "$root/.rondo/with-$1"; then
-    preloaded=$1
-    if [ $# -gt 1 ]; then training=("${@:2}"); fi
+  local directory=$root/.rondo/with-$1
+  if [[ $jars != *[!A-Za-z0-9/._-]* ]] && [[ -z $installed || -d $jars/$1 ]] && { [ -r "$directory/classes.of" ] || is_writable "$directory"; }; then
+    preloaded=$1 training=("${@:2}")
   fi
 }
 
-# For a command whose main class is in an integration, or that preloads one.
-add_to_classpath() { # integration
-  classpath="$classpath:$jars/$1/*" # behind, so that the archive of classes still holds
+# Appends, so that the archive of classes still holds. An archive holds for one order of the jars, and Java's * would take that of the
+# directory, which differs between file systems (JDK-8325207).
+add_to_classpath() { # the engine or an integration
+  local jar LC_ALL=C
+  for jar in "$jars/$1"/*.jar; do classpath+=${classpath:+:}$jar; done
 }

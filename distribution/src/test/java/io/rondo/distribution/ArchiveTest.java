@@ -290,7 +290,7 @@ class ArchiveTest {
             Path work = Files.createDirectory(directory.resolve("home/" + name));
             Files.setPosixFilePermissions(work, PosixFilePermissions.fromString("rwxrwxrwx"));
             DFSTestUtil.writeFile(hdfs.getFileSystem(), new org.apache.hadoop.fs.Path("/in"), "b\na\nb\n");
-            packHdfsJob(work.resolve("job.jar"));
+            pack(HdfsJob.class, work.resolve("job.jar"));
             String start = "cd " + name + "; " + exports;
             String job = " job.jar " + HdfsJob.class.getName() + " " + hdfs.getNameNodePort();
             String printed = output(person(start + "submit --json" + job + " /local"));
@@ -320,9 +320,9 @@ class ArchiveTest {
         }
     }
 
-    private static void packHdfsJob(Path jar) throws IOException {
+    static void pack(Class<?> program, Path jar) throws IOException {
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
-            for (Class<?> type : HdfsJob.class.getNestMembers()) {
+            for (Class<?> type : program.getNestMembers()) {
                 String file = type.getName().replace('.', '/') + ".class";
                 out.putNextEntry(new JarEntry(file));
                 try (InputStream in = type.getClassLoader().getResourceAsStream(file)) {

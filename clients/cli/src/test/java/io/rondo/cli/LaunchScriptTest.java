@@ -104,14 +104,48 @@ class LaunchScriptTest {
                 (preload missing; show)
                 (preload s3; show)
                 show
+                is_writable() { false; } # as in an image
+                (preload s3; show)
+                echo changed >"$jars/s3/rondo-s3.jar"
+                (preload s3; show)
                 """);
         assertEquals(
                 List.of(
-                        "/lib/engine/* /.rondo/classes.jsa",
-                        "/lib/engine/*:/lib/s3/* /.rondo/with-s3/classes.jsa",
-                        "/lib/engine/* /.rondo/classes.jsa"),
+                        "/lib/engine/rondo-engine.jar /.rondo/classes.jsa",
+                        "/lib/engine/rondo-engine.jar:/lib/s3/rondo-s3.jar /.rondo/with-s3/classes.jsa",
+                        "/lib/engine/rondo-engine.jar /.rondo/classes.jsa",
+                        "/lib/engine/rondo-engine.jar:/lib/s3/rondo-s3.jar /.rondo/with-s3/classes.jsa",
+                        "/lib/engine/rondo-engine.jar /.rondo/classes.jsa"),
                 bash.inputReader().lines().toList());
         assertEquals(0, bash.waitFor());
+    }
+
+    @Test
+    void theJarsHaveOneOrderOnEachFileSystemAndInEachLocale() throws Exception {
+        for (String jar : List.of("b", "a_z", "C", "a-z", "ab")) {
+            write("engine/" + jar + ".jar", "");
+        }
+        Process bash = bash(
+                "LC_ALL=en_US.UTF-8; cd \"$1\"; jars=. classpath=; add_to_classpath engine; echo \"${classpath//.\\/engine\\//}\"");
+        assertEquals("C.jar:a-z.jar:a_z.jar:ab.jar:b.jar", bash.inputReader().readLine());
+        assertEquals(0, bash.waitFor());
+    }
+
+    @Test
+    void tmpdirCountsOnlyWhereJavasDirectoryIsUnusable() throws Exception {
+        Process bash = bash("""
+                cd "$1"
+                show() { (TMPDIR=$2 common_flags=(none); follow_tmpdir "$1"; printf '%s\\n' "${common_flags[@]: -1}" | sed "s|$PWD||"); }
+                show . other
+                show missing 'my tmp'
+                show missing /dev/null/tmp
+                show missing ''
+                """);
+        assertEquals(
+                List.of("none", "-Djava.io.tmpdir=/my tmp", "none", "none"),
+                bash.inputReader().lines().toList());
+        assertEquals(0, bash.waitFor());
+        assertTrue(Files.isDirectory(directory.resolve("my tmp")) && Files.notExists(directory.resolve("other")));
     }
 
     /** Runs commands in an installation whose java is a shim for the JDK in $JDK, and whose ls is as poor as BusyBox's. */

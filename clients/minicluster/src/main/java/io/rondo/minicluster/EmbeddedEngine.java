@@ -3,6 +3,7 @@ package io.rondo.minicluster;
 import io.rondo.api.Internal;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.disk.NativeLibraries;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
@@ -64,6 +65,7 @@ public final class EmbeddedEngine implements Engine {
     private volatile Executor lastStep = Runnable::run;
 
     private EmbeddedEngine(Settings settings) {
+        NativeLibraries.prepare();
         this.settings = settings;
         this.starting = CompletableFuture.supplyAsync(
                 this::startCluster,

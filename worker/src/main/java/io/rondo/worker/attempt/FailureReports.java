@@ -1,5 +1,6 @@
 package io.rondo.worker.attempt;
 
+import io.rondo.base.disk.NativeLibraries;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -27,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -62,6 +64,7 @@ final class FailureReports {
     Report.Failed report(RunningAttempt attempt, Throwable failure, String log) {
         Throwable cause = failure instanceof UserCode.Failed ? failure.getCause() : failure;
         boolean users = failure instanceof UserCode.Failed ? !readingFailed(cause) : thrownByUserCode(cause);
+        Optional<RondoException> withoutNativeCode = NativeLibraries.explain(cause);
         ErrorKind kind;
         String code;
         String message;
@@ -73,6 +76,10 @@ final class FailureReports {
             kind = ErrorKind.RETRYABLE;
             code = "cancelled";
             message = "The attempt was cancelled.";
+        } else if (withoutNativeCode.isPresent()) {
+            kind = withoutNativeCode.get().kind();
+            code = withoutNativeCode.get().code();
+            message = withoutNativeCode.get().getMessage();
         } else if (cause instanceof ConnectorFailure failed) {
             kind = failed.isTransient() ? ErrorKind.RETRYABLE : ErrorKind.USER;
             code = failed.isRefusal() ? ErrorCode.CONNECTOR_REFUSED.text() : "connector-failed";

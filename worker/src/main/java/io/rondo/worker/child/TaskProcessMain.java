@@ -1,5 +1,6 @@
 package io.rondo.worker.child;
 
+import io.rondo.base.disk.NativeLibraries;
 import io.rondo.base.lifecycle.Crashes;
 import io.rondo.worker.log.AttemptOutput;
 import java.io.FileInputStream;
@@ -62,6 +63,7 @@ public final class TaskProcessMain {
         FileInputStream in = new FileInputStream(FROM_WORKER);
         FileOutputStream out = new FileOutputStream(TO_WORKER, true);
         AttemptOutput.intercept(false);
+        NativeLibraries.prepare();
         Thread.setDefaultUncaughtExceptionHandler(TaskProcessMain::uncaught);
         Crashes.reportTo(new Crashes.Owner() {
             @Override

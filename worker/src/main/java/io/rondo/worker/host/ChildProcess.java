@@ -1,5 +1,6 @@
 package io.rondo.worker.host;
 
+import io.rondo.base.disk.NativeLibraries;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
@@ -161,7 +162,7 @@ final class ChildProcess {
         flags.add("-Dslf4j.internal.verbosity=ERROR"); // remarks on the class path are nothing that a task has said
         how.machine().ifPresent(machine -> flags.addAll(machine.options()));
         // Libraries unpack native code into the temporary directory. A task user's directory is set below.
-        if (!job.jvmPerTask() && user.isEmpty() && Workspace.allowsExecution(directory)) {
+        if (!job.jvmPerTask() && user.isEmpty() && NativeLibraries.allowsExecution(directory)) {
             flags.add("-Djava.io.tmpdir=" + workspace.temporaryDirectory());
         }
         command.addAll(jvm.options(flags));

@@ -1,5 +1,6 @@
 package io.rondo.worker.host;
 
+import io.rondo.base.disk.ScratchDirectories;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -66,6 +67,7 @@ public final class JvmFlags {
     public static List<String> ofEveryChild() {
         List<String> flags = new ArrayList<>(common(System.getProperty("os.name")));
         flags.addAll(ClassArchive.flags());
+        flags.addAll(ScratchDirectories.flagsOfChild());
         if (Runtime.version().feature() < 25) {
             flags.addAll(group("before-25"));
         }

@@ -90,16 +90,6 @@ final class Workspace {
         return machine.isPresent() ? root.resolve(TEMPORARY) : workingDirectory();
     }
 
-    /** False if the directory's file system is mounted {@code noexec}. */
-    static boolean allowsExecution(Path directory) throws IOException {
-        Path probe = Files.createTempFile(directory, ".probe", "");
-        try {
-            return probe.toFile().setExecutable(true) && Files.isExecutable(probe);
-        } finally {
-            Files.deleteIfExists(probe);
-        }
-    }
-
     /** Holds the present job's code, spills and map outputs. */
     Path jobDirectory() {
         return writable(job);

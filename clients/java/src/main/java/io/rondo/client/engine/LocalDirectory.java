@@ -56,7 +56,7 @@ public final class LocalDirectory implements TemporaryDirectory {
             removeAbandoned(root, Files.getOwner(path));
             return new LocalDirectory(path, lock(path));
         } catch (IOException e) {
-            throw new UncheckedIOException("no temporary directory can be made in " + root, e);
+            throw ScratchDirectories.failure(root, e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.rondo.command;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.base.disk.NativeLibraries;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
@@ -106,6 +107,7 @@ public abstract class Command {
         json = false;
         printed = false;
         Warnings.beginCommand();
+        NativeLibraries.prepare();
         try {
             CommandLine line = parse(options, args);
             json = line.hasOption(JSON);
@@ -131,8 +133,12 @@ public abstract class Command {
             }
             return run(line);
         } catch (Exception | Error thrown) { // a class may be missing, or the heap too small
-            Throwable e =
-                    thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+            Throwable e = NativeLibraries.explain(thrown)
+                    .map(Throwable.class::cast)
+                    .orElse(
+                            thrown instanceof CompletionException && thrown.getCause() != null
+                                    ? thrown.getCause()
+                                    : thrown);
             ExitCode exit = exitCode(e);
             String message = reworded(message(options, e), e);
             report(badUse(e) ? withHelp(message) : message, e, trace);

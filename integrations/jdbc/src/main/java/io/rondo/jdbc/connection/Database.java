@@ -105,10 +105,13 @@ public record Database(JdbcUrl url, Callable<String> password, Optional<String> 
                 "No JDBC driver of the job takes this URL. Check it, and give the driver's jar with --libjars.");
     }
 
-    /** Leaves out the causes, which may quote the URL too. */
+    /** Leaves out the causes, which may quote the URL too. Only the cause tells that SQLite lacks its native code. */
     private SQLException withoutUrl(SQLException e) {
+        String message = String.valueOf(e.getCause()).startsWith("org.sqlite.NativeLibraryNotFoundException")
+                ? e.getMessage() + ": " + e.getCause()
+                : e.getMessage();
         SQLException hidden =
-                Advice.pass(e, new SQLException(url.hiddenIn(e.getMessage()), e.getSQLState(), e.getErrorCode()));
+                Advice.pass(e, new SQLException(url.hiddenIn(message), e.getSQLState(), e.getErrorCode()));
         if (Outage.isRefusedLogin(hidden)) {
             throw new ConnectorRefusal(hidden.getMessage(), hidden);
         }

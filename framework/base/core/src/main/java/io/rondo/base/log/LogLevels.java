@@ -32,6 +32,8 @@ record LogLevels(Map<String, LogLevel> byName) {
         "software.amazon.awssdk=error",
         // It logs what it also throws, and catalogs' answers with the keys in them.
         "org.apache.iceberg=off",
+        // It logs a stack trace for each place where its native code is not, and then throws.
+        "org.sqlite.SQLiteJDBCLoader=off",
         // These two log each connection of a stranger as an error.
         "org.apache.zookeeper.server.NettyServerCnxnFactory=off",
         "org.apache.zookeeper.server.quorum.LearnerHandler=off",

@@ -1,4 +1,4 @@
-package io.rondo.worker.host;
+package io.rondo.base.disk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -8,10 +8,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class WorkspaceTest {
+class NativeLibrariesTest {
     @Test
     void theProbeForExecutionAgreesWithTheShellAndLeavesNoFile(@TempDir Path directory) throws Exception {
-        boolean allowed = Workspace.allowsExecution(directory);
+        boolean allowed = NativeLibraries.allowsExecution(directory);
         try (var files = Files.list(directory)) {
             assertEquals(List.of(), files.toList());
         }
