@@ -7,6 +7,7 @@ import io.rondo.api.Output;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.codec.NoCodecException;
+import io.rondo.engine.planned.usage.TaskCode;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.RecordTypes;
 import io.rondo.formats.avro.StoredRecords;
@@ -22,12 +23,13 @@ import java.util.Objects;
  * jar of its own, so engines run it like any program. The client defines the decoded copy too, and so refuses what
  * tasks could not decode.
  */
-final class LambdaProgram implements Program {
+final class LambdaProgram implements Program, TaskCode.OfLambda {
     static final String RESOURCE = "META-INF/rondo/lambda";
 
     /** Arguments are kept in the master's journal and memory. */
     private static final int MAX_ARGUMENT_BYTES = 6 << 10;
 
+    private Object lambda;
     private RecordTypes storedTypes;
 
     static boolean fitsArgument(byte[] lambda) {
@@ -45,7 +47,7 @@ final class LambdaProgram implements Program {
     @Override
     public void define(Plan plan, Args args) throws IOException {
         String name = args.get(0);
-        Object lambda = decode(args.get(1));
+        lambda = decode(args.get(1));
         try {
             if (args.get(2).isEmpty()) {
                 ((PortableProgram) lambda).define(plan);
@@ -62,6 +64,11 @@ final class LambdaProgram implements Program {
         } catch (IllegalPlan expected) {
             // The lambda has named the job itself.
         }
+    }
+
+    @Override
+    public Object lambda() {
+        return lambda;
     }
 
     private <K, V> void store(Dataset<K, V> dataset, String output) {

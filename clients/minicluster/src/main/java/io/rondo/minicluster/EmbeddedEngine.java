@@ -185,11 +185,13 @@ public final class EmbeddedEngine implements Engine {
     }
 
     private static void noteIgnoredSettings(Map<String, String> job) {
+        if (job.containsKey(JobSubmission.HADOOP_JOB)) {
+            return; // these settings follow from Hadoop's own
+        }
         if (job.containsKey(SettingKey.QUEUE.key())) {
             Warnings.hint("rondo.queue has no effect without a cluster. Name the cluster with --cluster.");
         }
         if (job.containsKey(SettingKey.TASK_MEMORY.key())
-                && !job.containsKey(JobSubmission.HADOOP_JOB) // which derives it from its own settings
                 && !job.containsKey(SettingKey.TASK_JAVA_OPTIONS.key())
                 && !Settings.ofJob(SettingKey.JVM_PER_TASK, job).flag(SettingKey.JVM_PER_TASK)) {
             Warnings.hint("rondo.task-memory has no effect on tasks that run in this process. Set its heap with"

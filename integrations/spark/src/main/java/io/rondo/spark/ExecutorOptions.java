@@ -23,18 +23,15 @@ final class ExecutorOptions {
     private static final String EXTRA = "spark.executor.extraJavaOptions";
     private static final String VARIABLE = "spark.executorEnv.";
 
-    /** The contents and the names of files. The locale stays the machine's. */
-    private static final List<String> UTF_8 = List.of("-Dfile.encoding=UTF-8", "-Dsun.jnu.encoding=UTF-8");
-
     /**
-     * With these, an executor may not start: Spark sizes the heap and refuses its own settings, and the files of agents and logs may
-     * exist only on Rondo's workers.
+     * With these, an executor may not start: Spark sizes the heap and refuses its own settings, and a file or directory may exist only
+     * on Rondo's workers.
      */
     private static final Pattern UNFIT = Pattern.compile(String.join(
             "|",
             JvmFlags.kind("initial_heap"),
             JvmFlags.kind("young"),
-            "-Dspark|-javaagent|-agentlib|-agentpath|-Xlog.*file=|-Xloggc"));
+            "-Dspark|-javaagent|-agentlib|-agentpath|-X.*/|-Djava\\.io\\.tmpdir="));
 
     private static final Pattern COLLECTOR = Pattern.compile(JvmFlags.kind("collector"));
 
@@ -81,7 +78,7 @@ final class ExecutorOptions {
     /** The new value of {@link #DEFAULTS}. Of two values of an option the later one counts, so Spark's own options win. */
     String defaults() {
         List<String> options = new ArrayList<>(JvmFlags.ofOperators());
-        options.addAll(UTF_8);
+        options.add("-Dfile.encoding=UTF-8");
         options.addAll(carried);
         return JavaOptions.join(options) + " " + spark.getOrDefault(DEFAULTS, "");
     }
@@ -96,8 +93,9 @@ final class ExecutorOptions {
         }
         List<String> ignored = new ArrayList<>(new TaskRequests(job).javaOptions(false));
         ignored.removeAll(carried);
+        ignored.replaceAll(option -> option.replaceFirst("(?s)=.*", "=…")); // a value may be a secret
         if (!ignored.isEmpty()) {
-            Warnings.hint("Of rondo.task-java-options, " + JavaOptions.join(ignored) + " has no effect on Spark. "
+            Warnings.hint("Of rondo.task-java-options, " + String.join(" ", ignored) + " has no effect on Spark. "
                     + (runsTasksInDriver()
                             ? "With a local master, tasks run in the driver, which takes RONDO_JAVA_OPTS or spark-submit's --driver-java-options."
                             : "Give it in " + EXTRA + "."));
@@ -133,6 +131,7 @@ final class ExecutorOptions {
         } catch (IllegalArgumentException escapedQuote) {
             // Spark has more ways to quote. At worst, a hint then names a property that the tasks have.
         }
-        return Optional.of(new TaskSurroundings(variables, options, files::contains));
+        return Optional.of(new TaskSurroundings(
+                variables, options, files::contains, !"cluster".equals(spark.get("spark.submit.deployMode"))));
     }
 }

@@ -1,11 +1,13 @@
 package io.rondo.spark;
 
 import io.rondo.base.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 
 /**
  * Finds how many tasks an application will run at once, although its first job is planned before executors have registered.
@@ -13,10 +15,17 @@ import java.util.regex.Pattern;
  * <p>Spark's settings give a limit at most, since a cluster grants what it has free. So the first job waits until the executors that
  * have registered reach that limit, or until no more follow. Executors start side by side, so the others are expected within half the
  * time that the first has taken. No task could run before that one anyway. With dynamic allocation, executors come only for tasks that
- * wait, so there the limit counts. Thread-safe.
+ * wait, so there the limit counts, or else the initial number. Thread-safe.
  */
 final class ExecutorSlots {
     private static final Pattern LOCAL_CLUSTER = Pattern.compile("local-cluster\\[\\s*(\\d+)\\s*,\\s*(\\d+).*");
+
+    /** With dynamic allocation, an application begins with the most executors that these name. */
+    private static final List<String> INITIAL = List.of(
+            "spark.dynamicAllocation.initialExecutors",
+            "spark.dynamicAllocation.minExecutors",
+            "spark.executor.instances");
+
     private static final long POLL_MILLIS = 20;
     private static final long MIN_QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -53,7 +62,10 @@ final class ExecutorSlots {
             return 0;
         } else if (Boolean.parseBoolean(spark.get("spark.dynamicAllocation.enabled"))) {
             long limit = limit("spark.dynamicAllocation.maxExecutors");
-            return limit >= Integer.MAX_VALUE ? registered.getAsInt() : (int) limit;
+            LongStream limits = limit < Integer.MAX_VALUE
+                    ? LongStream.of(limit)
+                    : INITIAL.stream().mapToLong(this::limit);
+            return (int) limits.filter(cores -> cores < Integer.MAX_VALUE).max().orElse(0);
         }
         if (!hasWaited) {
             awaitExecutors();
@@ -71,7 +83,7 @@ final class ExecutorSlots {
             int now = registered.getAsInt();
             if (now > cores) {
                 quiet = cores > 0 ? quiet : Math.max(MIN_QUIET_NANOS, (clock.nanos() - started) / 2);
-                deadline = clock.nanos() + quiet;
+                deadline = started + Math.min(MAX_NANOS, clock.nanos() - started + quiet);
                 cores = now;
             }
         }

@@ -21,7 +21,7 @@ class ExecutorOptionsTest {
     /** Those from the character set on. */
     private static List<String> lastOf(ExecutorOptions options) {
         List<String> all = JavaOptions.split(options.defaults());
-        return all.subList(all.indexOf("-Dfile.encoding=UTF-8") + 2, all.size());
+        return all.subList(all.indexOf("-Dfile.encoding=UTF-8") + 1, all.size());
     }
 
     @Test
@@ -32,7 +32,8 @@ class ExecutorOptionsTest {
 
     @Test
     void optionsThatCouldKeepAnExecutorFromStartingAreLeftOut() {
-        String ofJob = "-Xms8g -Xmn4g -Dspark.x=1 -javaagent:/opt/a.jar -XX:+UseParallelGC -ea";
+        String ofJob =
+                "-Xms8g -Xmn4g -Dspark.x=1 -javaagent:a.jar -Xlog:gc:/var/log/gc -Djava.io.tmpdir=/scratch -XX:+UseParallelGC -ea";
         assertEquals(List.of("-XX:+UseParallelGC", "-ea"), lastOf(options(ofJob, Map.of())));
         assertEquals(List.of("-ea"), lastOf(options(ofJob, Map.of("spark.executor.extraJavaOptions", "-XX:+UseG1GC"))));
     }

@@ -67,6 +67,8 @@ class ExecutorSlotsTest implements Clock {
         Map<String, String> dynamic =
                 new HashMap<>(Map.of("spark.master", "yarn", "spark.dynamicAllocation.enabled", "true"));
         assertEquals(0, slots(dynamic).await());
+        dynamic.put("spark.dynamicAllocation.minExecutors", "3");
+        assertEquals(3, slots(dynamic).await());
         dynamic.putAll(Map.of("spark.dynamicAllocation.maxExecutors", "10", "spark.executor.cores", "4"));
         assertEquals(40, slots(dynamic).await());
         assertEquals(0, now);

@@ -16,12 +16,14 @@ import io.rondo.base.config.JvmDefault;
 import io.rondo.base.config.Settings;
 import io.rondo.base.log.ProcessLog;
 import io.rondo.base.log.Warnings;
+import io.rondo.client.PortableProgram;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.sampling.KeySampler;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.planned.job.PathResolution;
+import io.rondo.engine.planned.usage.TaskCode;
 import io.rondo.jobmaster.client.submit.TaskSurroundings;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
@@ -36,6 +38,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.TreeMap;
@@ -47,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a job's code takes from its process is named if its tasks run in another. */
 @SuppressWarnings({"DefaultCharset", "StringCaseLocaleUsage", "JavaUtilDate", "DefaultLocale"})
 class SurroundingsTest {
-    private static final TaskSurroundings UNKNOWN = new TaskSurroundings(Map.of(), List.of(), path -> false);
+    private static final TaskSurroundings UNKNOWN = new TaskSurroundings(Map.of(), List.of(), path -> false, true);
 
     @TempDir
     Path directory;
@@ -109,6 +112,32 @@ class SurroundingsTest {
         @Override
         public void define(Plan plan, Args args) {
             words(plan).map(Prefix.class).write(Text.values(args.get(0)));
+        }
+    }
+
+    /** As the Java client wraps a lambda. */
+    record OfLambda(PortableProgram lambda) implements Program, TaskCode.OfLambda {
+        @Override
+        public void define(Plan plan, Args args) throws Exception {
+            lambda.define(plan);
+        }
+    }
+
+    static final class FieldOfMain implements Program {
+        static int minimum = 1;
+        static int neverChanged = 2;
+        static int ofDefine;
+
+        static void configure(String[] args) {
+            minimum = Integer.parseInt(args[0]);
+        }
+
+        @Override
+        public void define(Plan plan, Args args) {
+            ofDefine = args.size();
+            words(plan)
+                    .filter(word -> word.length() > minimum + neverChanged + ofDefine)
+                    .write(Text.values(args.get(0)));
         }
     }
 
@@ -192,6 +221,26 @@ class SurroundingsTest {
     }
 
     @Test
+    void aVariableInALambdaThatDefinesIsNamed() {
+        String output = directory.resolve("out").toString();
+        check(
+                new OfLambda(plan -> {
+                    String wanted = Optional.<String>empty().orElseGet(() -> System.getenv("LC_ALL"));
+                    words(plan).filter(word -> word.equals(wanted)).write(Text.values(output));
+                }),
+                UNKNOWN);
+        assertHint("the environment variable LC_ALL.*");
+    }
+
+    @Test
+    void aStaticFieldThatOnlyOtherCodeAssignsIsNamed() {
+        FieldOfMain.configure(new String[] {"0"});
+        check(new FieldOfMain(), UNKNOWN);
+        assertEquals(1, hints.size(), hints::toString);
+        assertTrue(hints.get(0).startsWith("Tasks read the static field FieldOfMain.minimum,"), hints::toString);
+    }
+
+    @Test
     void aPropertyInAMapperIsNamed() {
         check(new PropertyInSetup(), UNKNOWN);
         assertHint("the system property user.home, with System.getProperty.*");
@@ -206,7 +255,7 @@ class SurroundingsTest {
     @Test
     void whatTheTasksHaveIsNotNamed() {
         TaskSurroundings alike = new TaskSurroundings(
-                System.getenv(), List.of("-Duser.home=" + System.getProperty("user.home")), "pom.xml"::equals);
+                System.getenv(), List.of("-Duser.home=" + System.getProperty("user.home")), "pom.xml"::equals, true);
         List.of(new VariableInDefine(), new PropertyInSetup(), new RelativePath())
                 .forEach(program -> check(program, alike));
         assertEquals(List.of(), hints);
@@ -243,7 +292,8 @@ class SurroundingsTest {
 
     @Test
     void aDefaultThatTheJobSetsIsNotCompared() {
-        TaskSurroundings chosen = new TaskSurroundings(Map.of(), List.of("-Duser.timezone=Asia/Tokyo"), path -> false);
+        TaskSurroundings chosen =
+                new TaskSurroundings(Map.of(), List.of("-Duser.timezone=Asia/Tokyo"), path -> false, true);
         assertEquals(Map.of(), check(new OldDates(), chosen));
     }
 
@@ -259,10 +309,10 @@ class SurroundingsTest {
 
         assertEquals(2, notices.size(), notices::toString);
         assertTrue(
-                notices.get(0).matches(".*Sales.java:7.*time zone.*=-Duser.timezone=Pacific/Chatham'."),
+                notices.get(0).matches(".*Sales.java:7.*time zone.*add -Duser.timezone=Pacific/Chatham to.*"),
                 notices::toString);
         assertTrue(
-                notices.get(1).matches(".*Sales.java:8.*locale.*=-Duser.language=az -Duser.country=AZ'."),
+                notices.get(1).matches(".*Sales.java:8.*locale.*add -Duser.language=az -Duser.country=AZ to.*"),
                 notices::toString);
     }
 }

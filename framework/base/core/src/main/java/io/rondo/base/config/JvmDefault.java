@@ -130,7 +130,8 @@ public enum JvmDefault {
     private String notice(String task, String submitter, String place) {
         return "The code at " + place + " uses the default " + noun + ", which is " + submitter
                 + " where the job was submitted, but " + task + " in a task. Name the " + noun
-                + " in the code, or give -D '" + SettingKey.TASK_JAVA_OPTIONS.key() + "=" + options(submitter) + "'.";
+                + " in the code, or add " + options(submitter) + " to the setting " + SettingKey.TASK_JAVA_OPTIONS.key()
+                + ".";
     }
 
     private String options(String value) {

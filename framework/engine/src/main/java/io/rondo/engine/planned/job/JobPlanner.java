@@ -36,8 +36,8 @@ import io.rondo.engine.planned.stage.ObjectSteps;
 import io.rondo.engine.planned.stage.PhysicalPlanner;
 import io.rondo.engine.planned.usage.ClockReads;
 import io.rondo.engine.planned.usage.CopiedConstants;
-import io.rondo.engine.planned.usage.JdkCalls;
 import io.rondo.engine.planned.usage.PlanEffects;
+import io.rondo.engine.planned.usage.TaskCode;
 import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.Plans;
@@ -119,7 +119,7 @@ public final class JobPlanner {
             List<PositionPiece> positions,
             List<ReplacedInput> replacedInputs,
             List<StatefulSteps.Verdict> state,
-            JdkCalls calls) {
+            TaskCode code) {
         public JobPlan plan() {
             return graph.plan();
         }
@@ -382,7 +382,7 @@ public final class JobPlanner {
                 positions,
                 replaced,
                 stateful.verdicts(),
-                new JdkCalls(request.program().program().getClass(), effects));
+                new TaskCode(request.program().program(), effects));
         checkSize(job);
         return job;
     }

@@ -23,7 +23,6 @@ import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
@@ -49,32 +48,12 @@ public final class ClockReads {
         new ClockReads(program).check();
     }
 
-    /** The program's methods that run while it is created and defined, with the initialisers of the classes that they use. */
-    static Set<Callee> definingMethods(Class<? extends Program> program) {
-        ClockReads reads = new ClockReads(program);
-        return CallGraph.reach(reads.roots(), method -> {
-            List<Callee> next = reads.search(method);
-            next.add(reads.calls.declared(method.owner(), CallGraph.INITIALISER, "()V"));
-            for (AbstractInsnNode instruction : method.code().instructions) {
-                if (instruction instanceof FieldInsnNode field && reads.isOwn(field.owner.replace('/', '.'))) {
-                    next.add(reads.target(
-                            method,
-                            new MethodInsnNode(Opcodes.INVOKESTATIC, field.owner, CallGraph.INITIALISER, "()V")));
-                }
-            }
-            return next;
-        });
-    }
-
-    private List<Callee> roots() {
-        return Arrays.asList(
+    private void check() {
+        List<Callee> roots = Arrays.asList(
                 calls.selected(program, "define", DEFINE),
                 calls.declared(program, "<init>", "()V"),
                 calls.declared(program, CallGraph.INITIALISER, "()V"));
-    }
-
-    private void check() {
-        Set<Callee> defining = CallGraph.reach(roots(), this::search);
+        Set<Callee> defining = CallGraph.reach(roots, this::search);
         readings.forEach((call, method) -> report(call, method, defining));
         if (calls.unreadable().isPresent()) {
             Warnings.notice(program.getName()

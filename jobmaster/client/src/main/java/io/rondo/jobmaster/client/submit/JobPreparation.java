@@ -92,7 +92,8 @@ public final class JobPreparation {
             return Optional.empty();
         }
         boolean hasLinks = !paths.local() && paths.sameMachine() && !alone; // as a minicluster's tasks have
-        return Optional.of(new TaskSurroundings(paths.local() ? System.getenv() : Map.of(), options, path -> hasLinks));
+        return Optional.of(
+                new TaskSurroundings(paths.local() ? System.getenv() : Map.of(), options, path -> hasLinks, true));
     }
 
     /** The planner has checked the number of splits against the heap, but paths or a source can make them long. */

@@ -1,7 +1,7 @@
 package io.rondo.jobmaster.client.submit;
 
 import io.rondo.base.config.JvmDefault;
-import io.rondo.engine.planned.usage.JdkCalls.Call;
+import io.rondo.engine.planned.usage.TaskCode.Call;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -25,17 +25,21 @@ record SurroundingCalls(List<Call> all) {
                     + "|(util/Date|sql/(Date|Time|Timestamp))\\.(toString|toLocal|valueOf|parse|<init>\\(III"
                     + "|get(Year|Month|Date|Day|Hours))).*");
 
-    /** Their objects have the default time zone until they are given another. A {@code Date} shows it when it is printed. */
-    private static final Pattern TIME_ZONE_UNLESS_SET = Pattern.compile("java/(text/(SimpleDateFormat\\.<init>"
-            + "|DateFormat\\.get\\w*Instance)|util/(Calendar\\.getInstance|GregorianCalendar\\.<init>)(?!\\(Ljava/util/TimeZone)"
-            + "|(util/Date|sql/(Date|Time|Timestamp))\\.<init>\\(J).*");
+    /** Their objects have the default time zone until they are given another. */
+    private static final Pattern WITH_ZONE =
+            Pattern.compile("java/(text/(SimpleDateFormat\\.<init>|DateFormat\\.get\\w*Instance)"
+                    + "|util/(Calendar\\.getInstance|GregorianCalendar\\.<init>)(?!\\(Ljava/util/TimeZone)).*");
 
-    private static final Pattern SETS_TIME_ZONE =
-            Pattern.compile(".*\\.(setTimeZone|(getInstance|<init>)\\(Ljava/util/TimeZone).*");
+    private static final Pattern SETS_ZONE = Pattern.compile(".*\\.setTimeZone.*");
+
+    /** Such an object shows the default time zone when it is printed, unless a format has one of its own. */
+    private static final Pattern OLD_DATE =
+            Pattern.compile("java/(util/Date|sql/(Date|Time|Timestamp))\\.<init>\\(J.*");
 
     private static final Pattern CHARACTER_SET = Pattern.compile("java/(nio/charset/Charset\\.defaultCharset"
             + "|lang/String\\.(getBytes\\(\\)|<init>\\(\\[B(II)?\\))|io/ByteArrayOutputStream\\.toString\\(\\)"
             + "|io/(File|InputStream|OutputStream)(Reader|Writer)\\.<init>\\([^;]*;Z?\\)"
+            + "|io/PrintWriter\\.<init>\\(Ljava/(io/(File|OutputStream)|lang/String);Z?\\)"
             + "|util/Scanner\\.<init>\\(Ljava/(io/(File|InputStream)|nio/file/Path);\\)).*");
 
     private static final Pattern LOCALE =
@@ -43,7 +47,7 @@ record SurroundingCalls(List<Call> all) {
 
     /** Each of these has a form that takes a locale. */
     private static final Pattern FORMATS = Pattern.compile(
-            "(?!.*Ljava/util/Locale;)java/(lang/String\\.format(ted)?"
+            "(?!.*Ljava/util/Locale;)java/(lang/String\\.format(ted)?|io/PrintWriter\\.(printf|format)"
                     + "|text/(Collator|\\w+Format(Symbols)?)\\.get\\w*Instance|text/(SimpleDate|Message)Format\\.(<init>|format(?=\\(Ljava/lang/String))"
                     + "|text/DecimalFormat(Symbols)?\\.<init>(?!.*Symbols;)|time/format/DateTimeFormatter\\.of(Pattern|Localized\\w+))\\(.*");
 
@@ -67,14 +71,20 @@ record SurroundingCalls(List<Call> all) {
 
     Optional<Call> firstUseOf(JvmDefault used) {
         return switch (used) {
-            case TIME_ZONE ->
-                first(TIME_ZONE)
-                        .or(() -> first(SETS_TIME_ZONE).isPresent() ? Optional.empty() : first(TIME_ZONE_UNLESS_SET));
+            case TIME_ZONE -> first(TIME_ZONE).or(this::firstWithoutZone);
             case CHARACTER_SET -> first(CHARACTER_SET);
             case LOCALE -> first(LOCALE);
             case FORMATS -> first(FORMATS);
             case CASE -> first(CASE);
         };
+    }
+
+    private Optional<Call> firstWithoutZone() {
+        int given = matching(SETS_ZONE).size();
+        if (matching(WITH_ZONE).size() > given) {
+            return first(WITH_ZONE);
+        }
+        return given > 0 ? Optional.empty() : first(OLD_DATE);
     }
 
     private Optional<Call> first(Pattern signature) {

@@ -3,7 +3,7 @@ package io.rondo.jobmaster.client.submit;
 import io.rondo.base.config.JvmDefault;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
-import io.rondo.engine.planned.usage.JdkCalls.Call;
+import io.rondo.engine.planned.usage.TaskCode.Call;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import java.io.File;
 import java.util.HashMap;
@@ -21,10 +21,12 @@ import java.util.stream.Stream;
  * @param variables of the environment that the tasks are known to have
  * @param javaOptions that their JVMs are known to have; of two, the later one counts
  * @param hasFile whether the tasks find the submitter's file at a relative path
+ * @param isUsersProcess false if the cluster has started this process too, which may then lack what the user had
  */
-public record TaskSurroundings(Map<String, String> variables, List<String> javaOptions, Predicate<String> hasFile) {
+public record TaskSurroundings(
+        Map<String, String> variables, List<String> javaOptions, Predicate<String> hasFile, boolean isUsersProcess) {
     private static final String INSTEAD = " Give the value as an argument, as in --NAME=VALUE for args.named, or with"
-            + " -D NAME=VALUE for TaskContext.settings().";
+            + " -D NAME=VALUE for TaskContext.settings(). Set a secret where the tasks run instead.";
 
     /** What tells of the JVM and the system, rather than of the job. */
     private static final Pattern OF_PLATFORM =
@@ -35,11 +37,12 @@ public record TaskSurroundings(Map<String, String> variables, List<String> javaO
         if (job.settings().containsKey(JobSubmission.HADOOP_JOB)) {
             return Map.of(); // its code is no part of the plan, and was written for other machines
         }
-        SurroundingCalls calls = new SurroundingCalls(job.calls().find());
+        SurroundingCalls calls = new SurroundingCalls(job.code().callsOfJdk());
         Stream.of(
                         calls.ofVariables().stream().map(this::ofVariable),
                         calls.ofProperties().stream().map(call -> ofProperty(call, calls)),
-                        calls.ofFiles().stream().map(this::ofFile))
+                        calls.ofFiles().stream().map(this::ofFile),
+                        job.code().fieldsAssignedElsewhere().stream().map(TaskSurroundings::ofField))
                 .flatMap(hints -> hints.flatMap(Optional::stream).limit(3))
                 .forEach(Warnings::hint);
         Map<String, String> settings = new HashMap<>();
@@ -63,7 +66,7 @@ public record TaskSurroundings(Map<String, String> variables, List<String> javaO
                                 call,
                                 name.map("the environment variable "::concat).orElse("environment variables"))
                         + " Tasks run that code in other processes, which do not get the submitter's variables."
-                        + INSTEAD + " Set a secret where the tasks run.");
+                        + INSTEAD);
     }
 
     private Optional<String> ofProperty(Call call, SurroundingCalls calls) {
@@ -88,10 +91,9 @@ public record TaskSurroundings(Map<String, String> variables, List<String> javaO
         return value;
     }
 
-    /** A value that the submitter lacks is not lost on the way. */
-    private static boolean isAlike(String name, String ofSubmitter, String ofTasks) {
-        return ofSubmitter == null
-                || ofSubmitter.equals(ofTasks)
+    /** A value that the user lacks is not lost on the way. */
+    private boolean isAlike(String name, String ofSubmitter, String ofTasks) {
+        return (ofSubmitter == null ? isUsersProcess || ofTasks != null : ofSubmitter.equals(ofTasks))
                 || OF_PLATFORM.matcher(name).matches();
     }
 
@@ -101,6 +103,11 @@ public record TaskSurroundings(Map<String, String> variables, List<String> javaO
                 .map(path -> reads(call, "the relative path " + path)
                         + " Tasks run that code in another working directory. Give an absolute path that every task"
                         + " sees, or submit the file with --files and open it with TaskContext.file.");
+    }
+
+    private static Optional<String> ofField(String name) {
+        return Optional.of("Tasks read the static field " + name
+                + ", but run in other processes, where main has not assigned it." + INSTEAD);
     }
 
     private static String reads(Call call, String what) {
