@@ -37,6 +37,8 @@ import io.rondo.engine.planned.position.Move;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.reject.FailOn;
+import io.rondo.jobmaster.client.FailureText;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.minicluster.EmbeddedEngine;
 import java.io.Closeable;
 import java.net.URLClassLoader;
@@ -587,9 +589,10 @@ public final class SubmitCommand extends Command {
                 Warnings.give("--rejects had no effect: the job reads no rows of CSV, JSON, Avro or Parquet.");
             }
         } catch (JobFailed e) {
-            exit = JobReport.exitCode(run.engine().endOf(e));
+            JobStatus end = run.engine().endOf(e);
+            exit = JobReport.exitCode(end);
             if (!json) {
-                System.err.println(e.getMessage());
+                System.err.println(FailureText.of(end));
             }
         }
         if (json) {

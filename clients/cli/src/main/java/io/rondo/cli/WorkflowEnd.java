@@ -8,6 +8,7 @@ import io.rondo.client.Jobs;
 import io.rondo.client.Workflow;
 import io.rondo.command.ExitCode;
 import io.rondo.engine.planned.job.MissingClass;
+import io.rondo.jobmaster.client.FailureText;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
@@ -44,7 +45,7 @@ record WorkflowEnd(JobState state, ExitCode exit, Failure failure, String text) 
                             count == 1 ? "" : "s"));
         } catch (JobFailed e) {
             JobStatus end = engine.endOf(e);
-            return new WorkflowEnd(end.state(), JobReport.exitCode(end), end.failure(), e.getMessage());
+            return new WorkflowEnd(end.state(), JobReport.exitCode(end), end.failure(), FailureText.of(end));
         } catch (IllegalPlan | RondoException e) {
             throw e;
         } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {

@@ -8,7 +8,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import java.util.Optional;
 
-/** A job has not succeeded. The message is what {@code bin/submit} prints: why, and what to do. */
+/** A job has not succeeded. The message is what {@code bin/submit} prints: why, and what to do. If it advises an option, a last line names the method for it. */
 public final class JobFailed extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -31,7 +31,7 @@ public final class JobFailed extends Exception {
     private final String job;
 
     JobFailed(Reason reason, String code, String job, String message, RuntimeException cause) {
-        super(message, cause);
+        super(OptionMethods.addedTo(message), cause);
         this.reason = reason;
         this.code = code;
         this.job = job;

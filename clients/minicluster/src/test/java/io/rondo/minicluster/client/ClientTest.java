@@ -156,6 +156,9 @@ class ClientTest {
         assertEquals(
                 "output-exists",
                 assertThrows(JobFailed.class, () -> rondo.checkOutput(input)).code());
+        String advice =
+                assertThrows(JobFailed.class, () -> rondo.checkOutput(input)).getMessage();
+        assertTrue(advice.endsWith("\nIn Java, call overwrite() for --overwrite."), advice);
 
         JobFailed failed = assertThrows(JobFailed.class, () -> rondo.run(Count.class, input, output()));
         assertEquals(Reason.FAILED, failed.reason());
