@@ -106,7 +106,7 @@ final class ExecutorOptions {
     private boolean isGiven(SettingKey key, Map<String, String> job) {
         return Settings.isOfJobs(key)
                 ? !job.getOrDefault(key.key(), key.defaultValue()).equals(key.defaultValue())
-                : engine.isGivenDirectly(key);
+                : engine.inForce(key).origin().equals("command line");
     }
 
     /** Empty if the tasks are threads of the driver. */

@@ -149,11 +149,6 @@ public final class Settings {
                 given.containsKey(key) ? files.getOrDefault(key.key(), "command line") : SettingInForce.DEFAULT);
     }
 
-    /** Whether the value was given on the command line or by a caller, rather than in a file or by default. */
-    public boolean isGivenDirectly(SettingKey key) {
-        return given.containsKey(key) && !files.containsKey(key.key());
-    }
-
     /** Whether each job has a value of its own, which is its submitter's. */
     public static boolean isOfJobs(SettingKey key) {
         return JOB_SETTINGS.contains(key);
