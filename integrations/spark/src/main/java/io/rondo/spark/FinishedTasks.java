@@ -5,9 +5,9 @@ import io.rondo.jobmaster.client.profile.WorkKind;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
-import io.rondo.jobmaster.client.protocol.FrequentKey;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.ShuffleCounters;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.spark.task.TaskResult;
@@ -29,10 +29,10 @@ final class FinishedTasks {
         this.submission = submission;
     }
 
-    /** The result without its frequent key, which must not get into the job's totals. */
+    /** The result without its frequent key and the other counters of skew, which must not get into the job's totals. */
     static TaskResult withoutKey(TaskResult result) {
         Map<String, Long> counters = new TreeMap<>(result.counters());
-        if (!counters.keySet().removeIf(FrequentKey::isPart)) {
+        if (!counters.keySet().removeIf(ShuffleCounters::isOfSkew)) {
             return result;
         }
         Report report = result.report() instanceof Report.MapDone done

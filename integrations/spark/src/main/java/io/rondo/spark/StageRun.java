@@ -143,7 +143,11 @@ final class StageRun {
         for (Stage stage : planned.graph().stages()) {
             balance.requireComplete(specs.get(stage.index()).number(), partitions(stage));
         }
-        SkewNotice.give(finished.profile(watch.await(0, 0), System.currentTimeMillis()));
+        try {
+            SkewNotice.give(finished.profile(watch.await(0, 0), System.currentTimeMillis()));
+        } catch (RuntimeException e) { // the job must commit all the same
+            LOG.debug("{} has no profile", watch.job(), e);
+        }
     }
 
     private static List<Integer> partitions(Stage stage) {

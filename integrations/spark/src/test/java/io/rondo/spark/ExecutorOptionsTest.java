@@ -9,8 +9,10 @@ import io.rondo.base.config.Settings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ExecutorOptionsTest {
     private static ExecutorOptions options(String ofJob, Map<String, String> settings) {
         Map<String, String> spark = new HashMap<>(settings);

@@ -6,9 +6,11 @@ import io.rondo.base.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Executors of four cores register at given moments of a simulated clock. */
+@Tag("slow")
 class ExecutorSlotsTest implements Clock {
     private long now;
 

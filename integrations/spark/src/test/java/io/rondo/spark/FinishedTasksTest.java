@@ -14,8 +14,10 @@ import io.rondo.spark.task.TaskResult;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class FinishedTasksTest {
     private static TaskResult result(StageKind kind, int task, Map<String, Long> counters) {
         AttemptId id = new AttemptId("spark-1", kind.stage(), task, 0);

@@ -162,7 +162,7 @@ final class WorkerVisit {
             if (!earlier && e instanceof RondoException refusal && refusal.is(ErrorCode.WRONG_VERSION)) {
                 known.earlier.add(worker);
                 failures = 0;
-            } else if (failures == MAX_TRIES) {
+            } else if (failures == MAX_TRIES && !hasLeft()) {
                 giveUp(listed && !(e instanceof SocketTimeoutException) ? next + 1 : maps.size(), e);
             }
         }
@@ -205,6 +205,9 @@ final class WorkerVisit {
                     receive(map, in, in.readLong());
                 } else if (kind == PartitionStream.FAILED) {
                     boolean certain = in.readBoolean();
+                    if (!certain && hasLeft()) {
+                        return; // a worker in this process may have failed through the interrupt
+                    }
                     missed.add(new Missed(map, in.readUTF(), certain));
                 } else {
                     require(kind == PartitionStream.IN_PLACE && inPlace);

@@ -191,7 +191,8 @@ class OnSparkTest {
                 List.of("charset\tUTF-8", "zone\tPacific/Chatham", "shop\tNew York"),
                 Files.readAllLines(directory.resolve("out/part-m-00000")));
         String said = Files.readString(directory.resolve("log"));
-        for (String part : List.of("Pacific/Chatham in a task", "-Xms8g has no effect", "Notice: rondo.running-maps has no effect")) {
+        for (String part : List.of(
+                "Pacific/Chatham in a task", "-Xms8g has no effect", "Notice: rondo.running-maps has no effect")) {
             assertTrue(said.contains(part), said);
         }
     }

@@ -17,7 +17,13 @@ public final class SkewNotice {
     public static void give(JobProfile job) {
         Diagnosis.of(job).findings().stream()
                 .filter(finding -> finding.cause() == Cause.LARGE_PARTITION || finding.cause() == Cause.LARGE_SPLIT)
+                .filter(finding ->
+                        hasSeveralTasks(job, finding.stage())) // a single partition may be what the author wants
                 .forEach(finding -> Warnings.hint("The job is skewed. " + finding.evidence() + " " + finding.advice()));
+    }
+
+    private static boolean hasSeveralTasks(JobProfile job, String stage) {
+        return job.stages().stream().anyMatch(profile -> profile.name().equals(stage) && profile.finished() > 1);
     }
 
     /** Asks the master only about a job that has succeeded, and was large or slow enough. */

@@ -18,13 +18,13 @@ import io.rondo.jobmaster.client.protocol.Timeline;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Why a job took as long as it did, and what to change.
@@ -42,6 +42,8 @@ public record Diagnosis(String summary, List<Finding> findings) {
     /** Shorter tasks queue at their workers, so their number says nothing about slots. */
     private static final long SLOT_FILLING_MILLIS = 200;
 
+    private static final int MAX_SKEWS = 3;
+
     private static final Set<Cause> OF_ABSENT_WORKERS = Set.of(Cause.UNREACHABLE_WORKER, Cause.LOST_WORKER);
 
     /** How tasks look that wait for a lost worker. */
@@ -52,28 +54,31 @@ public record Diagnosis(String summary, List<Finding> findings) {
         List<Finding> all = new ArrayList<>(List.of(waiting(job)));
         commit(job).ifPresent(all::add);
         job.unfetched().map(Diagnosis::unreachable).ifPresent(all::add);
-        Set<Cause> atAnyCost = EnumSet.of(Cause.STUCK_STAGE);
+        List<Finding> skews = new ArrayList<>(); // each keeps its own step and key, and counts at any cost
         for (int i = 0; i < job.stages().size(); i++) {
             StageProfile stage = job.stages().get(i);
             StageSpec spec = job.submission().stages().get(i);
             Optional<Finding> skew = Skew.in(stage, spec, job.millis());
-            skew.ifPresent(finding -> atAnyCost.add(finding.cause()));
+            skew.ifPresent(skews::add);
             all.addAll(new StageDiagnosis(stage, spec, job.timeline().peak()).findings(skew));
         }
         job.lost().ifPresent(lost -> {
             all.removeIf(finding -> LIKE_WAITING.contains(finding.cause()) && finding.millis() <= lost.millis());
             all.add(lostWorkers(lost));
         });
+        all.removeAll(skews);
+        Stream<Finding> costly = all.stream()
+                .collect(Collectors.groupingBy(Finding::cause, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(same -> merged(same, job.millis()))
+                .filter(finding -> finding.cause() == Cause.STUCK_STAGE
+                        || finding.millis() >= Math.max(MIN_MILLIS, MIN_SHARE * job.millis()));
+        skews.sort(Comparator.comparingLong(Finding::millis).reversed());
         return new Diagnosis(
                 presentStage(job) + summary(job) + presentWait(job.status().waiting()),
-                all.stream()
-                        .collect(Collectors.groupingBy(Finding::cause, TreeMap::new, Collectors.toList()))
-                        .values()
-                        .stream()
-                        .map(same -> merged(same, job.millis()))
+                Stream.concat(costly, skews.stream().limit(MAX_SKEWS))
                         .map(finding -> withSettings(finding, job.submission().shownSettings()))
-                        .filter(finding -> atAnyCost.contains(finding.cause())
-                                || finding.millis() >= Math.max(MIN_MILLIS, MIN_SHARE * job.millis()))
                         .sorted(Comparator.comparing((Finding finding) -> OF_ABSENT_WORKERS.contains(finding.cause()))
                                 .thenComparingLong(Finding::millis)
                                 .reversed())

@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  * job in the history need not be loaded as a whole.
  */
 public final class JobProfiler {
+    /** No record tells when a map's output was lost. This bounds the time that others waited for it before it was made again. */
+    private static final long SILENCE_MILLIS = 30_000;
+
     private final JobStatus status;
     private final JobSubmission submission;
     private final long end;
@@ -88,7 +91,7 @@ public final class JobProfiler {
     private void addLost(String worker, AttemptRun attempt, AttemptRun last, long ready) {
         long millis = attempt.outcome() == Outcome.LOST
                 ? Math.max(0, attempt.ended() - Math.max(ready, attempt.started()))
-                : untilRepeated(attempt, last);
+                : Math.min(untilRepeated(attempt, last), SILENCE_MILLIS + last.millis());
         LostWorkers one = new LostWorkers(List.of(worker), 1, millis);
         lost = lost == null ? one : lost.plus(one);
     }

@@ -24,12 +24,18 @@ public final class Skew {
     private static final long MANY_RECORDS = 1_000_000;
     private static final long LONG_MILLIS = 2_000;
 
+    /** Fewer records cannot be spread evenly by their hashes, however long each takes. */
+    private static final long FEW_RECORDS = 100;
+
     /** The part of the job's time that the task must have worked. */
     private static final double MIN_SHARE = 0.02;
 
     // The task must have so many times the mean of the others.
     private static final double FACTOR = 3;
     private static final double FACTOR_WITH_KEY = 2;
+
+    /** A key is to blame only if it alone has so many times that mean. Otherwise a few ordinary keys have met in one task. */
+    private static final double FACTOR_OF_KEY = 1.5;
 
     private Skew() {}
 
@@ -40,7 +46,7 @@ public final class Skew {
 
     /** The same for a time of work. */
     public static boolean mayMatter(long records, long workMillis) {
-        return records >= MANY_RECORDS || workMillis >= LONG_MILLIS;
+        return records >= MANY_RECORDS || (records >= FEW_RECORDS && workMillis >= LONG_MILLIS);
     }
 
     /** Needs half of the stage's tasks to compare with. */
@@ -58,10 +64,14 @@ public final class Skew {
 
     /** Empty partitions are no skew, unless a frequent key explains them: a stage may merely have more tasks than it needs. */
     private static boolean standsOut(StageProfile stage, LargestTask task) {
-        return task.key().isPresent()
+        return heavyKey(stage, task).isPresent()
                 ? task.records() > FACTOR_WITH_KEY * task.othersRecords() / others(stage, task)
                 : task.othersWithRecords() > 0
                         && task.records() > FACTOR * task.othersRecords() / task.othersWithRecords();
+    }
+
+    private static Optional<FrequentKey> heavyKey(StageProfile stage, LargestTask task) {
+        return task.key().filter(key -> key.records() > FACTOR_OF_KEY * task.othersRecords() / others(stage, task));
     }
 
     private static Finding finding(StageProfile stage, StageSpec spec, LargestTask task) {
@@ -71,7 +81,7 @@ public final class Skew {
                 + percent(task.records() / all) + " of the records" + stepOf(spec) + ": " + count(task.records())
                 + " in " + duration(Math.max(1, task.workMillis())) + (task.running() ? " so far" : "")
                 + ". The others read " + count(usual) + " on average."
-                + task.key()
+                + heavyKey(stage, task)
                         .map(key -> " About " + percent(Math.min(key.records(), task.records()) / all)
                                 + " of all have " + (key.text().isEmpty() ? "one key" : "the key " + key.text())
                                 + ".")
@@ -80,7 +90,7 @@ public final class Skew {
                 Cause.LARGE_PARTITION,
                 Math.round(task.workMillis() * (1 - (double) usual / task.records())),
                 evidence,
-                task.key().map(Skew::advice).orElse(ADVICE),
+                heavyKey(stage, task).map(Skew::advice).orElse(ADVICE),
                 stage.name());
     }
 

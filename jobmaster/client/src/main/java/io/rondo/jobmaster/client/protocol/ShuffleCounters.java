@@ -28,6 +28,11 @@ public final class ShuffleCounters {
         return PREFIX + (shuffle + 1) + "-bytes";
     }
 
+    /** Whether a counter serves only to find and name skew. There are fourteen such names. */
+    public static boolean isOfSkew(String name) {
+        return name.equals(JOINED_RECORDS) || FrequentKey.isPart(name);
+    }
+
     /** The totals of a job without these counters and those of steps and heaps, whose sums over several stages mean nothing. */
     public static Map<String, Long> without(Map<String, Long> totals) {
         Map<String, Long> others = new TreeMap<>(totals);

@@ -155,6 +155,23 @@ class DiagnosisTest {
     }
 
     @Test
+    void ordinaryKeysThatMeetInOneTaskAreNoSkew() {
+        Cost three = with(new Cost(800, 150_000_000), new FrequentKey("7", 500_000, FrequentKey.Use.GROUPS).counters());
+        assertHealthy(reduces(16, 1, three, new Cost(300, 55_000_000)));
+    }
+
+    @Test
+    void aWorkerThatIsLostLateCostsOnlyItsSilenceAndTheRepeat() {
+        Cost quick = new Cost(500, SPLIT);
+        PlayedJob job = new PlayedJob(2, 1)
+                .attempt(MAP, 0, 0, Outcome.SUCCEEDED, 0, new Cost(3_000_000, SPLIT))
+                .attempt(MAP, 1, 1, Outcome.OUTPUT_LOST, 0, quick, LostWorkers.message("worker-1"))
+                .attempt(MAP, 1, 0, Outcome.SUCCEEDED, 3_000_000, quick);
+        assertEquals(
+                30_500, job.profile(JobState.SUCCEEDED).lost().orElseThrow().millis());
+    }
+
+    @Test
     void theOtherSideOfAJoinCounts() {
         Cost usual = new Cost(300, 10_000_000);
         assertOnly(

@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.server.core;
 
+import io.rondo.jobmaster.client.protocol.ShuffleCounters;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Arrays;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A task's counters as an immutable sorted map. Thousands of tasks share one list of names. */
 final class CompactCounters extends AbstractMap<String, Long> {
@@ -98,13 +100,13 @@ final class CompactCounters extends AbstractMap<String, Long> {
         return Arrays.stream(unpack()).boxed().toList();
     }
 
-    /** Whether there would be too many different names with those of another task. */
+    /** Whether there would be too many different names with those of another task. The few that name skew fail no job. */
     boolean tooManyWith(Map<String, Long> others) {
         return names.size() + others.size() > MAX_NAMES
-                && names.size()
-                                + others.keySet().stream()
-                                        .filter(name -> !containsKey(name))
-                                        .count()
+                && Stream.concat(keySet().stream(), others.keySet().stream())
+                                .distinct()
+                                .filter(name -> !ShuffleCounters.isOfSkew(name))
+                                .count()
                         > MAX_NAMES;
     }
 
