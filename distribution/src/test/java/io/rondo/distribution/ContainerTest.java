@@ -117,6 +117,14 @@ class ContainerTest {
     }
 
     @Test
+    void theShellReadsZstd() throws Exception {
+        assertEquals(Files.readString(work.resolve("orders.csv")), succeed("noexec", """
+                copy --quiet orders.csv packed.csv.zst
+                fs -text file:/work/packed.csv.zst
+                """));
+    }
+
+    @Test
     void hdfsSeesTheNameInHadoopsVariable(@TempDir File data) throws Exception {
         try (MiniDFSCluster hdfs = new MiniDFSCluster.Builder(new Configuration(), data).build()) {
             var home = new org.apache.hadoop.fs.Path("/etl");

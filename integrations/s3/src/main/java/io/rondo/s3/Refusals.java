@@ -34,6 +34,7 @@ final class Refusals {
     private static final Set<String> HOST_STYLE_DEMANDED =
             Set.of("SecondLevelDomainForbidden", "PathStyleDomainForbidden");
 
+    private static final Pattern DENIED_ACTION = Pattern.compile("not authorized to perform: (\\w+:\\w+)");
     private static final Pattern EXPECTED_REGION = Pattern.compile("expecting '([\\w-]+)'");
 
     private static final String DATE = "Date";
@@ -188,7 +189,7 @@ final class Refusals {
         } else if (e.statusCode() == 403 || e.statusCode() == 401) {
             return RondoException.user(
                     "access-denied",
-                    start + server + " denies access. " + operation.needs() + " "
+                    start + server + " denies access. " + deniedAction(e).orElseGet(operation::needs) + " "
                             + access.advice(
                                     "Compare the policy with the one in docs/reference/buckets.md, and check whose"
                                             + " credentials are in use. Some buckets need AWS_SERVER_SIDE_ENCRYPTION or"
@@ -203,6 +204,17 @@ final class Refusals {
                 "bucket-refused",
                 start + server + " answers " + reason(e) + ". "
                         + access.advice("Check the path, and that this is a server for S3."));
+    }
+
+    /** AWS names the action, which may be another than the request's: one of KMS, or the listing that tells of an absent key. */
+    private static Optional<String> deniedAction(S3Exception e) {
+        return DENIED_ACTION
+                .matcher(String.valueOf(e.getMessage()))
+                .results()
+                .findFirst()
+                .map(found -> found.group(1))
+                .filter(action -> !action.contains("Multipart")) // those are named together
+                .map(action -> "The request needs " + action + ".");
     }
 
     /** That of a web server. S3's own have a code or a region. */

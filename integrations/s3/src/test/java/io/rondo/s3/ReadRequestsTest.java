@@ -65,6 +65,7 @@ class ReadRequestsTest {
             value = {
                 "403 | <html><body>Forbidden<br></body></html> | denies access",
                 "403 | no XML | denies access",
+                "403 | <Error><Code>AccessDenied</Code><Message>User: x is not authorized to perform: kms:Decrypt on y</Message></Error> | needs kms:Decrypt",
                 "405 | \"\" | answers HTTP 405",
                 "400 | <Error><Code>InvalidRegion</Code><Message>expecting 'eu-1'</Message></Error> | AWS_REGION to eu-1"
             })

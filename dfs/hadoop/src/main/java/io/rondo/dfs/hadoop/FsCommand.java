@@ -3,6 +3,7 @@ package io.rondo.dfs.hadoop;
 import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.disk.NativeLibraries;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.Terminal;
@@ -66,6 +67,7 @@ public final class FsCommand {
 
     /** Runs a command without its leading {@code --cluster}, and reports what it throws. */
     static int withCluster(List<String> words, Supplier<String> byDefault, OnCluster command) {
+        NativeLibraries.prepare();
         try {
             String cluster = Settings.load(Settings.file(), Map.of()).text(SettingKey.CLUSTER);
             if (words.size() >= 2 && words.get(0).equals("--cluster")) {
@@ -81,6 +83,9 @@ public final class FsCommand {
                     : StoreShell.BAD_USE;
         } catch (Exception e) {
             System.err.println("Unexpected: " + e);
+            return StoreShell.FAILED;
+        } catch (LinkageError e) {
+            System.err.println(NativeLibraries.explain(e).orElseThrow(() -> e).getMessage());
             return StoreShell.FAILED;
         }
     }

@@ -3,8 +3,10 @@ package io.rondo.base.disk;
 import io.rondo.base.config.UserHome;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.security.TaskUserMark;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +24,14 @@ public final class NativeLibraries {
     private static final List<String> DIRECTORY_PROPERTIES =
             List.of("ZstdTempFolder", "org.xerial.snappy.tempdir", "org.sqlite.tmpdir", "io.netty.native.workdir");
 
-    /** What they throw, at first and at later uses. SQLite words only this failure as one to open a connection. */
-    private static final String FAILURES = "UnsatisfiedLinkError|NativeLibraryNotFoundException|Cannot unpack libzstd"
-            + "|Error opening connection|FAILED_TO_LOAD_NATIVE_LIBRARY|Could not initialize class (com\\.github\\.luben|org\\.xerial)\\.";
+    /** What they throw, at first and at later uses. SQLite words only this failure as one to open a connection, with no more words. */
+    private static final String FAILURES =
+            "UnsatisfiedLinkError.*(?i:zstd|snappy|sqlite)|NativeLibraryNotFoundException"
+                    + "|Cannot unpack libzstd|: Error opening connection$|FAILED_TO_LOAD_NATIVE_LIBRARY"
+                    + "|Could not initialize class (com\\.github\\.luben|org\\.xerial)\\.";
+
+    private static final int WRITABLE_BY_OTHERS = 0022;
+    private static final int STICKY = 01000;
 
     private static final int MAX_CAUSES = 20;
 
@@ -54,11 +61,25 @@ public final class NativeLibraries {
     private static List<File> otherDirectories() {
         List<File> directories = new ArrayList<>();
         tmpdir().ifPresent(named -> directories.add(new File(named).getAbsoluteFile()));
-        Stream.of("/tmp", "/var/tmp").map(File::new).filter(File::isDirectory).forEach(directories::add);
-        if (UserHome.directory().isAbsolute()) { // the home of a user without an account is "?"
-            directories.add(UserHome.directory().resolve("native").toFile());
+        Stream.of("/tmp", "/var/tmp")
+                .map(File::new)
+                .filter(NativeLibraries::protectsOwnFiles)
+                .forEach(directories::add);
+        Path own = UserHome.directory(); // for a user without an account it lies in "?"
+        if (own.isAbsolute() && Files.isDirectory(own.resolveSibling("."))) {
+            directories.add(own.resolve("native").toFile());
         }
         return directories;
+    }
+
+    /** Whether no other user can replace a file in a directory between its unpacking and its loading. */
+    static boolean protectsOwnFiles(File directory) {
+        try {
+            int mode = (Integer) Files.getAttribute(directory.toPath(), "unix:mode");
+            return (mode & WRITABLE_BY_OTHERS) == 0 || (mode & STICKY) != 0;
+        } catch (IOException | UnsupportedOperationException missing) {
+            return false;
+        }
     }
 
     private static Optional<String> tmpdir() {
@@ -95,9 +116,11 @@ public final class NativeLibraries {
                 ErrorKind.USER,
                 "temporary-unusable",
                 "Native code, as for zstd and SQLite, cannot be loaded, since "
-                        + tmpdir().orElse(System.getProperty("java.io.tmpdir"))
-                        + " is mounted noexec or cannot be written: mount it with exec, or set TMPDIR to a directory"
-                        + " that allows both.",
+                        + (TaskUserMark.isSet()
+                                ? "the worker's --scratch is mounted noexec: mount it with exec, or name another directory."
+                                : tmpdir().orElse(System.getProperty("java.io.tmpdir"))
+                                        + " is mounted noexec or cannot be written: mount it with exec, or set TMPDIR to a"
+                                        + " directory that allows both."),
                 failure));
     }
 }

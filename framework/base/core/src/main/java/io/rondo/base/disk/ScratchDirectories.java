@@ -24,7 +24,7 @@ public final class ScratchDirectories {
         }
     }
 
-    /** What to throw if no temporary directory can be made in another. */
+    /** What to throw if no temporary directory can be made in this root. */
     public static RuntimeException failure(Path root, IOException cause) {
         if (Files.isDirectory(root) && Files.isWritable(root)) {
             return new UncheckedIOException("no temporary directory can be made in " + root, cause);

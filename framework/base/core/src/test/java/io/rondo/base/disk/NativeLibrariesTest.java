@@ -10,6 +10,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 class NativeLibrariesTest {
     @Test
+    void aDirectoryInWhichOthersCanReplaceFilesIsNotChosen(@TempDir Path directory) throws Exception {
+        for (int mode : List.of(0700, 01777, 0777, 0770)) {
+            Files.setAttribute(directory, "unix:mode", mode);
+            assertEquals(mode == 0700 || mode == 01777, NativeLibraries.protectsOwnFiles(directory.toFile()));
+        }
+    }
+
+    @Test
     void theProbeForExecutionAgreesWithTheShellAndLeavesNoFile(@TempDir Path directory) throws Exception {
         boolean allowed = NativeLibraries.allowsExecution(directory);
         try (var files = Files.list(directory)) {
