@@ -27,7 +27,7 @@ public final class RelativePaths {
                 + " is relative, and a job on a cluster has a working directory of its own"
                 + machine.map(own -> ", with links to what lies in " + own.directory())
                         .orElse("")
-                + ". Give an absolute path that every worker has, or submit the file with --files and open it with"
+                + ". Give an absolute path that every worker has, or submit the file with --files and open it in a step with"
                 + " TaskContext.file."
                 + (machine.isPresent() ? " A minicluster with --threads runs tasks in its own directory." : "");
         return new Report.Failed(

@@ -35,6 +35,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Date;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -127,9 +128,12 @@ class SurroundingsTest {
         static int minimum = 1;
         static int neverChanged = 2;
         static int ofDefine;
+        static final Set<String> WANTED = new HashSet<>();
+        static final Set<String> FIXED = new HashSet<>(List.of("a"));
 
         static void configure(String[] args) {
             minimum = Integer.parseInt(args[0]);
+            WANTED.add(args[0]);
         }
 
         @Override
@@ -137,6 +141,7 @@ class SurroundingsTest {
             ofDefine = args.size();
             words(plan)
                     .filter(word -> word.length() > minimum + neverChanged + ofDefine)
+                    .filter(word -> WANTED.contains(word) || FIXED.contains(word))
                     .write(Text.values(args.get(0)));
         }
     }
@@ -145,6 +150,14 @@ class SurroundingsTest {
         @Override
         public void define(Plan plan, Args args) {
             words(plan).filter(word -> new File("pom.xml").exists()).write(Text.values(args.get(0)));
+        }
+    }
+
+    static final class PathInArgument implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            String blocked = args.get(1);
+            words(plan).filter(word -> new File(blocked, word).exists()).write(Text.values(args.get(0)));
         }
     }
 
@@ -191,14 +204,14 @@ class SurroundingsTest {
     private Map<String, String> check(Program program, TaskSurroundings tasks) {
         JobRequest request = JobRequest.of(
                 new LoadedProgram(program, null),
-                List.of(directory.resolve("out").toString()),
+                List.of(directory.resolve("out").toString(), "src"),
                 List.of(),
                 Map.of("rondo.fail-on-warning", "true"),
                 Settings.of(Map.of()),
                 SaveMode.ERROR_IF_EXISTS);
         JobPlanner planner =
                 new JobPlanner(uri -> new LocalStorage(), new PathResolution(true), KeySampler::withRanges);
-        Map<String, String> settings = tasks.check(planner.plan(request, output -> {}));
+        Map<String, String> settings = tasks.check(request, planner.plan(request, output -> {}));
         assertEquals(List.of(), Warnings.ofCommand());
         return settings;
     }
@@ -236,8 +249,14 @@ class SurroundingsTest {
     void aStaticFieldThatOnlyOtherCodeAssignsIsNamed() {
         FieldOfMain.configure(new String[] {"0"});
         check(new FieldOfMain(), UNKNOWN);
-        assertEquals(1, hints.size(), hints::toString);
-        assertTrue(hints.get(0).startsWith("Tasks read the static field FieldOfMain.minimum,"), hints::toString);
+        assertEquals(
+                List.of(
+                        "Tasks read the static field FieldOfMain.WANTED",
+                        "Tasks read the static field FieldOfMain.minimum"),
+                hints.stream()
+                        .map(hint -> hint.substring(0, hint.indexOf(',')))
+                        .sorted()
+                        .toList());
     }
 
     @Test
@@ -253,6 +272,12 @@ class SurroundingsTest {
     }
 
     @Test
+    void aRelativePathInAnArgumentIsNamed() {
+        check(new PathInArgument(), UNKNOWN);
+        assertHint("the relative path src, with new File.*");
+    }
+
+    @Test
     void whatTheTasksHaveIsNotNamed() {
         TaskSurroundings alike = new TaskSurroundings(
                 System.getenv(), List.of("-Duser.home=" + System.getProperty("user.home")), "pom.xml"::equals, true);
@@ -262,10 +287,13 @@ class SurroundingsTest {
     }
 
     @Test
-    void aQuietCommandLeavesTheHintsOut() {
+    void aQuietCommandLeavesTheHintsOutUnlessItFails() {
         Warnings.omitHints();
         check(new VariableInDefine(), UNKNOWN);
         assertEquals(List.of(), hints);
+
+        Warnings.giveOmittedHints();
+        assertHint("the environment variable LC_ALL.*");
     }
 
     @Test

@@ -131,7 +131,11 @@ public abstract class Command {
                                 + line.getArgList().get(0) + ".",
                         null);
             }
-            return run(line);
+            ExitCode exit = run(line);
+            if (exit != ExitCode.SUCCEEDED) {
+                Warnings.giveOmittedHints();
+            }
+            return exit;
         } catch (Exception | Error thrown) { // a class may be missing, or the heap too small
             Throwable e = NativeLibraries.explain(thrown)
                     .map(Throwable.class::cast)

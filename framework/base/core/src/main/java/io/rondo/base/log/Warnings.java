@@ -2,6 +2,7 @@ package io.rondo.base.log;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableSet;
@@ -27,7 +28,8 @@ public final class Warnings {
 
     private static final Set<String> NOTICED = new LinkedHashSet<>();
 
-    private static volatile boolean quiet;
+    /** Null unless a quiet command runs. Guarded by the class, as the two above are. */
+    private static List<String> omitted;
 
     private Warnings() {}
 
@@ -64,14 +66,32 @@ public final class Warnings {
 
     /** A notice that a run which is right may get each time, so that a command leaves it out under {@code --quiet}. */
     public static void hint(String message) {
-        if (!quiet) {
+        if (!omit(message)) {
             notice(message);
         }
     }
 
+    private static synchronized boolean omit(String message) {
+        if (omitted != null && omitted.size() < MAX_KEPT) {
+            omitted.add(message);
+        }
+        return omitted != null;
+    }
+
     /** Leaves out the hints, until the command ends. */
-    public static void omitHints() {
-        quiet = true;
+    public static synchronized void omitHints() {
+        omitted = new ArrayList<>();
+    }
+
+    /** For a command that fails, since a hint may name the cause. */
+    public static void giveOmittedHints() {
+        takeOmitted().forEach(Warnings::notice);
+    }
+
+    private static synchronized List<String> takeOmitted() {
+        List<String> all = omitted == null ? List.of() : omitted;
+        omitted = null;
+        return all;
     }
 
     private static synchronized boolean isNewNotice(String message) {
@@ -102,7 +122,7 @@ public final class Warnings {
 
     public static synchronized void endCommand() {
         kept = null;
-        quiet = false;
+        omitted = null;
     }
 
     /** The warnings since the command began, in their order. */

@@ -149,8 +149,9 @@ final class ReachableCode {
         return own;
     }
 
-    Set<Callee> ownMethods() {
-        return ownMethods;
+    /** Leaves out those of libraries, whose initialisers count as own code only while they are read apart. */
+    List<Callee> ownMethods() {
+        return ownMethods.stream().filter(method -> own.has(method.owner())).toList();
     }
 
     CallGraph calls() {

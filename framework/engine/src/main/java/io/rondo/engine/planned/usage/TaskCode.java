@@ -11,6 +11,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
@@ -33,7 +35,7 @@ public final class TaskCode {
         Object lambda();
     }
 
-    /** A call of the JDK, or a reference to one of its methods. */
+    /** A call of the JDK, or a reference to one of its methods. A {@code +} of texts counts as {@code String.concat}. */
     public record Call(Callee caller, AbstractInsnNode instruction, MethodInsnNode called) {
         /** Such as {@code java/lang/System.getenv(Ljava/lang/String;)Ljava/lang/String;}. */
         public String signature() {
@@ -92,57 +94,74 @@ public final class TaskCode {
             for (AbstractInsnNode instruction : method.code().instructions) {
                 if (calledBy(method, instruction) instanceof MethodInsnNode call && call.owner.startsWith("java/")) {
                     found.add(new Call(method, instruction, call));
+                } else if (instruction instanceof InvokeDynamicInsnNode joined
+                        && joined.name.startsWith("makeConcat")) {
+                    MethodInsnNode concat =
+                            new MethodInsnNode(Opcodes.INVOKESTATIC, "java/lang/String", "concat", joined.desc);
+                    found.add(new Call(method, instruction, concat));
                 }
             }
         }
         return found;
     }
 
-    /** The names of the static fields that tasks read, but that only other code assigns, such as {@code main}. */
-    public List<String> fieldsAssignedElsewhere() {
-        Set<Field> assigned = fields(methods(), Opcodes.PUTSTATIC);
-        Set<Field> assignedByTasks = fields(
-                methods().stream().filter(method -> !isInitialiser(method)).toList(), Opcodes.PUTSTATIC);
-        List<String> names = new ArrayList<>();
-        for (Field field : fields(methods(), Opcodes.GETSTATIC)) {
-            List<Callee> nearby = Stream.of(
-                            field.getDeclaringClass(),
-                            definer.getNestHost(),
-                            field.getDeclaringClass().getNestHost())
-                    .flatMap(type -> calls.methodsOf(type).stream())
-                    .filter(method -> !isInitialiser(method))
-                    .toList();
-            if (!assignedByTasks.contains(field)
-                    && (!assigned.contains(field)
-                            || fields(nearby, Opcodes.PUTSTATIC).contains(field))) {
-                names.add(Members.nameOf(field));
-            }
+    /** The names of the static fields that tasks read, but that only other code assigns or fills, such as {@code main}. */
+    public List<String> fieldsSetElsewhere() {
+        Set<Field> assigned = new HashSet<>();
+        Set<Field> read = new LinkedHashSet<>();
+        forEachAccess(
+                methods(),
+                (method, access, field) -> (access.getOpcode() == Opcodes.GETSTATIC ? read : assigned).add(field));
+        Set<Field> changedByTasks = changedBy(methods());
+        Set<Field> changedNearby = changedBy(read.stream()
+                .flatMap(field -> Stream.of(
+                        field.getDeclaringClass(), field.getDeclaringClass().getNestHost(), definer.getNestHost()))
+                .distinct()
+                .flatMap(type -> calls.methodsOf(type).stream())
+                .toList());
+        return read.stream()
+                .filter(field -> !changedByTasks.contains(field))
+                .filter(field -> changedNearby.contains(field)
+                        || !(assigned.contains(field) || Modifier.isFinal(field.getModifiers())))
+                .map(Members::nameOf)
+                .toList();
+    }
+
+    /** Initialisers do not count, since they run in each process. */
+    private Set<Field> changedBy(Collection<Callee> searched) {
+        StaticChanges changes = new StaticChanges(calls, own);
+        forEachAccess(searched.stream().filter(method -> !isInitialiser(method)).toList(), changes::add);
+        try {
+            return changes.seen().keySet();
+        } catch (RuntimeException | LinkageError unreadable) {
+            return Set.of();
         }
-        return names;
     }
 
     private static boolean isInitialiser(Callee method) {
         return method.code().name.equals(CallGraph.INITIALISER);
     }
 
-    /** The own static fields that are not final, and that these methods access with this instruction. */
-    private Set<Field> fields(Collection<Callee> searched, int opcode) {
-        Set<Field> fields = new LinkedHashSet<>();
+    private interface Accesses {
+        void add(Callee method, FieldInsnNode access, Field field);
+    }
+
+    /** Visits the instructions that get or assign one of the program's own static fields. */
+    private void forEachAccess(Collection<Callee> searched, Accesses accesses) {
         for (Callee method : searched) {
             for (AbstractInsnNode instruction : method.code().instructions) {
-                if (instruction.getOpcode() == opcode && instruction instanceof FieldInsnNode access) {
+                if (instruction instanceof FieldInsnNode access && access.getOpcode() <= Opcodes.PUTSTATIC) {
                     try {
                         ownClass(method, access.owner)
                                 .map(type -> Members.field(type, access.name))
-                                .filter(field -> !Modifier.isFinal(field.getModifiers()) && !field.isSynthetic())
-                                .ifPresent(fields::add);
+                                .filter(field -> !field.isSynthetic())
+                                .ifPresent(field -> accesses.add(method, access, field));
                     } catch (UnknownCode missing) {
                         // A task fails with its own message if it gets there.
                     }
                 }
             }
         }
-        return fields;
     }
 
     private Set<Callee> methods() {

@@ -91,9 +91,8 @@ public final class JobPreparation {
         if (paths.local() && options.isEmpty() && !alone) {
             return Optional.empty();
         }
-        boolean hasLinks = !paths.local() && paths.sameMachine() && !alone; // as a minicluster's tasks have
         return Optional.of(
-                new TaskSurroundings(paths.local() ? System.getenv() : Map.of(), options, path -> hasLinks, true));
+                new TaskSurroundings(paths.local() ? System.getenv() : Map.of(), options, path -> false, true));
     }
 
     /** The planner has checked the number of splits against the heap, but paths or a source can make them long. */
@@ -117,7 +116,7 @@ public final class JobPreparation {
     public static JobSubmission submission(
             JobRequest request, PlannedJob job, Artifacts artifacts, Optional<TaskSurroundings> otherProcesses) {
         Map<String, String> settings = new TreeMap<>(job.settings());
-        otherProcesses.ifPresent(tasks -> settings.putAll(tasks.check(job)));
+        otherProcesses.ifPresent(tasks -> settings.putAll(tasks.check(request, job)));
         List<Artifact> code = new ArrayList<>();
         request.jars().forEach(jar -> code.add(artifacts.bring("jar", jar)));
         request.libraries().forEach(jar -> code.add(artifacts.bring("lib", jar)));

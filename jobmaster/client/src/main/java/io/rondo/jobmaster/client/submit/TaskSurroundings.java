@@ -3,9 +3,11 @@ package io.rondo.jobmaster.client.submit;
 import io.rondo.base.config.JvmDefault;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
+import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.usage.TaskCode.Call;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import java.io.File;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +35,7 @@ public record TaskSurroundings(
             Pattern.compile("(java|jdk|sun|os)\\..*|(line|file|path)\\.separator|PATH|JAVA_HOME|TMPDIR");
 
     /** Names what the tasks will lack, and returns the settings by which they compare the {@link JvmDefault}s that the code uses. */
-    public Map<String, String> check(PlannedJob job) {
+    public Map<String, String> check(JobRequest request, PlannedJob job) {
         if (job.settings().containsKey(JobSubmission.HADOOP_JOB)) {
             return Map.of(); // its code is no part of the plan, and was written for other machines
         }
@@ -41,8 +43,8 @@ public record TaskSurroundings(
         Stream.of(
                         calls.ofVariables().stream().map(this::ofVariable),
                         calls.ofProperties().stream().map(call -> ofProperty(call, calls)),
-                        calls.ofFiles().stream().map(this::ofFile),
-                        job.code().fieldsAssignedElsewhere().stream().map(TaskSurroundings::ofField))
+                        calls.ofFiles().stream().map(call -> ofFile(call, otherArguments(request, job))),
+                        job.code().fieldsSetElsewhere().stream().map(TaskSurroundings::ofField))
                 .flatMap(hints -> hints.flatMap(Optional::stream).limit(3))
                 .forEach(Warnings::hint);
         Map<String, String> settings = new HashMap<>();
@@ -97,17 +99,31 @@ public record TaskSurroundings(
                 || OF_PLATFORM.matcher(name).matches();
     }
 
-    private Optional<String> ofFile(Call call) {
-        return call.literal()
+    /** A path that is not a literal is taken to be one of the arguments. */
+    private Optional<String> ofFile(Call call, List<String> arguments) {
+        return call.literal().map(List::of).orElse(arguments).stream()
                 .filter(path -> !new File(path).isAbsolute() && new File(path).exists() && !hasFile.test(path))
-                .map(path -> reads(call, "the relative path " + path)
-                        + " Tasks run that code in another working directory. Give an absolute path that every task"
-                        + " sees, or submit the file with --files and open it with TaskContext.file.");
+                .findFirst()
+                .map(
+                        path -> reads(call, "the relative path " + path)
+                                + " Tasks on a cluster run that code in another working directory. Give an absolute path that"
+                                + " every task sees, or submit the file with --files and open it in a step with TaskContext.file.");
+    }
+
+    /** The values of the arguments and settings that name no input, output or side file, since those reach the tasks. */
+    private static List<String> otherArguments(JobRequest request, PlannedJob job) {
+        List<String> values = new ArrayList<>(request.arguments());
+        values.replaceAll(word -> word.replaceFirst("^--[^=]+=", ""));
+        request.settings().forEach((key, value) -> values.add(key.startsWith("rondo.") ? "" : value));
+        job.plan().inputs().forEach(input -> values.removeAll(input.paths()));
+        values.removeAll(job.plan().outputPaths());
+        request.files().forEach(file -> values.remove(file.getFileName().toString()));
+        return values;
     }
 
     private static Optional<String> ofField(String name) {
         return Optional.of("Tasks read the static field " + name
-                + ", but run in other processes, where main has not assigned it." + INSTEAD);
+                + ", but run in other processes, where main has not assigned or filled it." + INSTEAD);
     }
 
     private static String reads(Call call, String what) {
