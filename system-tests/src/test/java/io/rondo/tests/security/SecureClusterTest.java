@@ -664,7 +664,13 @@ class SecureClusterTest {
             for (int node = 0; node < 2; node++) {
                 cluster.daemons.startStorage(node);
             }
-            Conditions.until("the nodes report", () -> !cluster.dataPorts().equals(before));
+            // The table of rights has lowered the replication to one, so either node may hold the only replica.
+            Conditions.until(
+                    "both nodes report",
+                    () -> cluster.dataPorts().stream()
+                                    .filter(port -> !before.contains(port))
+                                    .count()
+                            == 2);
             byte[] read = new byte[1];
             anns.read(0, read, 0, 1);
             assertEquals(42, read[0]);
