@@ -28,6 +28,7 @@ import io.rondo.jobmaster.client.submit.TaskSurroundings;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.sql.Timestamp;
 import java.text.SimpleDateFormat;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -182,6 +183,13 @@ class SurroundingsTest {
         }
     }
 
+    static final class PrintedTimestamp implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            words(plan).map(word -> word + Timestamp.from(Instant.EPOCH)).write(Text.values(args.get(0)));
+        }
+    }
+
     static final class Careful implements Program {
         @Override
         public void define(Plan plan, Args args) {
@@ -316,6 +324,13 @@ class SurroundingsTest {
         assertEquals(
                 Set.of("rondo.submitter.time-zone"),
                 check(new OldDates(), UNKNOWN).keySet());
+    }
+
+    @Test
+    void aTimestampShowsTheZoneWhenItIsPrinted() {
+        assertEquals(
+                Set.of("rondo.submitter.time-zone"),
+                check(new PrintedTimestamp(), UNKNOWN).keySet());
     }
 
     @Test

@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
@@ -35,7 +34,7 @@ public final class TaskCode {
         Object lambda();
     }
 
-    /** A call of the JDK, or a reference to one of its methods. A {@code +} of texts counts as {@code String.concat}. */
+    /** A call of the JDK, or a reference to one of its methods. */
     public record Call(Callee caller, AbstractInsnNode instruction, MethodInsnNode called) {
         /** Such as {@code java/lang/System.getenv(Ljava/lang/String;)Ljava/lang/String;}. */
         public String signature() {
@@ -94,11 +93,6 @@ public final class TaskCode {
             for (AbstractInsnNode instruction : method.code().instructions) {
                 if (calledBy(method, instruction) instanceof MethodInsnNode call && call.owner.startsWith("java/")) {
                     found.add(new Call(method, instruction, call));
-                } else if (instruction instanceof InvokeDynamicInsnNode joined
-                        && joined.name.startsWith("makeConcat")) {
-                    MethodInsnNode concat =
-                            new MethodInsnNode(Opcodes.INVOKESTATIC, "java/lang/String", "concat", joined.desc);
-                    found.add(new Call(method, instruction, concat));
                 }
             }
         }

@@ -19,8 +19,8 @@ record SurroundingCalls(List<Call> all) {
             Pattern.compile("java/(io/(File|FileReader|FileInputStream|RandomAccessFile)\\.<init>"
                     + "|nio/file/(Path\\.of|Paths\\.get))\\(Ljava/lang/String;.*");
 
-    private static final Pattern TIME_ZONE = Pattern.compile(
-            "java/(lang/String\\.concat.*Ljava/(util/Date|sql/(Date|Time|Timestamp));|time/(ZoneId\\.systemDefault|Clock\\.systemDefaultZone"
+    private static final Pattern TIME_ZONE =
+            Pattern.compile("java/(time/(ZoneId\\.systemDefault|Clock\\.systemDefaultZone"
                     + "|(Local|Zoned|Offset|Year|Month)\\w*\\.now)\\(\\)|util/TimeZone\\.getDefault"
                     + "|(util/Date|sql/(Date|Time|Timestamp))\\.(toString|toLocal|valueOf|parse|<init>\\(III"
                     + "|get(Year|Month|Date|Day|Hours))).*");
@@ -34,7 +34,7 @@ record SurroundingCalls(List<Call> all) {
 
     /** Such an object shows the default time zone when it is printed, unless a format has one of its own. */
     private static final Pattern OLD_DATE =
-            Pattern.compile("java/(util/Date|sql/(Date|Time|Timestamp))\\.<init>\\(J.*");
+            Pattern.compile("java/(util/Date|sql/(Date|Time|Timestamp))\\.(<init>\\(J|from\\().*");
 
     private static final Pattern CHARACTER_SET = Pattern.compile("java/(nio/charset/Charset\\.defaultCharset"
             + "|lang/String\\.(getBytes\\(\\)|<init>\\(\\[B(II)?\\))|io/ByteArrayOutputStream\\.toString\\(\\)"
