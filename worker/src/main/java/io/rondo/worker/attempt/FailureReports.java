@@ -5,6 +5,7 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.integration.Integrations;
+import io.rondo.base.security.TaskUserMark;
 import io.rondo.base.text.Excerpt;
 import io.rondo.engine.executed.attempt.UserCode;
 import io.rondo.engine.executed.io.RefusedDirectory;
@@ -79,7 +80,8 @@ final class FailureReports {
         } else if (withoutNativeCode.isPresent()) {
             kind = withoutNativeCode.get().kind();
             code = withoutNativeCode.get().code();
-            message = withoutNativeCode.get().getMessage();
+            message = withoutNativeCode.get().getMessage()
+                    + (TaskUserMark.isSet() ? " A task user's TMPDIR always lies in the worker's --scratch." : "");
         } else if (cause instanceof ConnectorFailure failed) {
             kind = failed.isTransient() ? ErrorKind.RETRYABLE : ErrorKind.USER;
             code = failed.isRefusal() ? ErrorCode.CONNECTOR_REFUSED.text() : "connector-failed";

@@ -3,7 +3,6 @@ package io.rondo.base.disk;
 import io.rondo.base.config.UserHome;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
-import io.rondo.base.security.TaskUserMark;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -116,11 +115,9 @@ public final class NativeLibraries {
                 ErrorKind.USER,
                 "temporary-unusable",
                 "Native code, as for zstd and SQLite, cannot be loaded, since "
-                        + (TaskUserMark.isSet()
-                                ? "the worker's --scratch is mounted noexec: mount it with exec, or name another directory."
-                                : tmpdir().orElse(System.getProperty("java.io.tmpdir"))
-                                        + " is mounted noexec or cannot be written: mount it with exec, or set TMPDIR to a"
-                                        + " directory that allows both."),
+                        + tmpdir().orElse(System.getProperty("java.io.tmpdir"))
+                        + " is mounted noexec or cannot be written: mount it with exec, or set TMPDIR to a directory"
+                        + " that allows both.",
                 failure));
     }
 }
