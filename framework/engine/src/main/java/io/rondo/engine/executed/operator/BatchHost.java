@@ -18,7 +18,9 @@ public interface BatchHost {
     }
 
     /** The attempt's one cursor. */
-    Cursor cursor();
+    default Cursor cursor() {
+        throw new UnsupportedOperationException();
+    }
 
     /** Keeps the cursor's position for the report of a failure, which a mapper may catch and go on. */
     default void failed() {}
@@ -35,7 +37,9 @@ public interface BatchHost {
     default void progress() {}
 
     /** An existing directory for temporary files. */
-    Path scratch() throws IOException;
+    default Path scratch() throws IOException {
+        throw new UnsupportedOperationException();
+    }
 
     /** Counts a temporary file that was written because a table was full. */
     default void spilled(long bytes) {}
@@ -44,16 +48,22 @@ public interface BatchHost {
     default void reserve(long bytes) {}
 
     /** Takes the least memory of one more sort until the attempt ends, and returns what that sort may use. */
-    DataSettings sortSettings();
+    default DataSettings sortSettings() {
+        throw new UnsupportedOperationException();
+    }
 
     /** Charges the table of a shuffle, which attempts share, before it is loaded and again when its size is known. */
     default void pinTable(Shuffle shuffle, long bytes) {}
 
     /** The segments of all partitions of a shuffle, in an order that is the same for each attempt. */
-    List<SegmentSource> allSegments(Shuffle shuffle) throws Exception;
+    default List<SegmentSource> allSegments(Shuffle shuffle) throws Exception {
+        throw new UnsupportedOperationException();
+    }
 
     /** The table of an operator, which one attempt of the process loads for all. */
-    <T> T shared(int operator, Class<T> type, Load<T> load) throws Exception;
+    default <T> T shared(int operator, Class<T> type, Load<T> load) throws Exception {
+        throw new UnsupportedOperationException();
+    }
 
     /** Counts records that the steps have left for a shuffle, and that have passed no guarded emitter. */
     default void sent(long records) {}

@@ -13,12 +13,17 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** What an engine gives the operators of one attempt. Its methods are for the task's thread, unless they say otherwise. */
+/**
+ * What an engine gives the operators of one attempt. Its methods are for the task's thread, unless they say otherwise.
+ * The defaults suit steps that only map records, as on a sample: they ignore reports, and refuse all else.
+ */
 public interface TaskHost extends BatchHost {
     TaskContext context();
 
     /** Takes the task's chunks for a shuffle. */
-    Scatter.Buckets send(Shuffle shuffle);
+    default Scatter.Buckets send(Shuffle shuffle) {
+        throw new UnsupportedOperationException();
+    }
 
     /** The emitter of a shuffle's records as user code may get it: it refuses other threads, and keeps its first failure. */
     Emitter<Object, Object> guard(Shuffle shuffle, Emitter<Object, Object> encoding);
@@ -29,7 +34,9 @@ public interface TaskHost extends BatchHost {
     }
 
     /** Such an emitter for an output, in which the task leaves a file even if it emits nothing. */
-    Emitter<Object, Object> write(int output) throws Exception;
+    default Emitter<Object, Object> write(int output) throws Exception {
+        throw new UnsupportedOperationException();
+    }
 
     /**
      * Takes batches for an output whose emitter has been asked for, into the same file. Empty if the output takes only
@@ -40,16 +47,24 @@ public interface TaskHost extends BatchHost {
     }
 
     /** The task's partition of a shuffle. The host closes it. */
-    Partition partition(Shuffle shuffle) throws Exception;
+    default Partition partition(Shuffle shuffle) throws Exception {
+        throw new UnsupportedOperationException();
+    }
 
     /** The table of a lookup. */
-    LookupTable table(Shuffle shuffle) throws Exception;
+    default LookupTable table(Shuffle shuffle) throws Exception {
+        throw new UnsupportedOperationException();
+    }
 
     /** Takes the choice of a planning task. */
-    void chose(byte[] choice);
+    default void chose(byte[] choice) {
+        throw new UnsupportedOperationException();
+    }
 
     /** What a planning stage has chosen that the task's stage awaits. */
-    byte[] choice(Stage planning);
+    default byte[] choice(Stage planning) {
+        throw new UnsupportedOperationException();
+    }
 
     /** The local copies of the files that were given with {@code --files}, by name. */
     default Map<String, Path> files() {
