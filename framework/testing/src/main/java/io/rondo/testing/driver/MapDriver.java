@@ -74,11 +74,7 @@ public final class MapDriver<K, V, K2, V2> extends Driver<K2, V2, MapDriver<K, V
             Mapper<K, V, K2, V2> mapper = instance.get();
             mapper.setup(context);
             for (Pair<K, V> input : inputs) {
-                BorrowedView<K> key = BorrowedView.of(input.key());
-                BorrowedView<V> value = BorrowedView.of(input.value());
-                mapper.map(key.value(), value.value(), out);
-                key.end();
-                value.end();
+                BorrowedView.lend(input.key(), input.value(), (key, value) -> mapper.map(key, value, out));
             }
             mapper.cleanup(out);
         }

@@ -26,16 +26,36 @@ public final class BorrowedView<T> {
         return new BorrowedView<>(value, new byte[0]);
     }
 
+    /** User code that takes a key and its value, or its values. */
+    public interface Borrower<K, V> {
+        void accept(K key, V value) throws Exception;
+    }
+
+    /** Lends a record for one call. */
+    public static <K, V> void lend(K key, V value, Borrower<K, V> code) throws Exception {
+        BorrowedView<K> lentKey = of(key);
+        BorrowedView<V> lentValue = of(value);
+        code.accept(lentKey.value, lentValue.value);
+        lentKey.end();
+        lentValue.end();
+    }
+
+    /** Lends a group for one call, and each of its values until the next is asked for. */
+    public static <K, V> void lendGroup(K key, Iterable<V> values, Borrower<K, Iterable<V>> code) throws Exception {
+        Values<V> lent = new Values<>(values);
+        lend(key, lent, code);
+        lent.last.end();
+    }
+
     public T value() {
         return value;
     }
 
-    /** The values of a group, each of which is valid until the next is asked for. */
-    public static final class Values<V> implements Iterable<V> {
+    private static final class Values<V> implements Iterable<V> {
         private final Iterable<V> all;
         private BorrowedView<V> last = of(null);
 
-        public Values(Iterable<V> all) {
+        Values(Iterable<V> all) {
             this.all = all;
         }
 
@@ -45,22 +65,17 @@ public final class BorrowedView<T> {
             return new Iterator<>() {
                 @Override
                 public boolean hasNext() {
-                    end();
+                    last.end();
                     return values.hasNext();
                 }
 
                 @Override
                 public V next() {
-                    end();
+                    last.end();
                     last = of(values.next());
                     return last.value();
                 }
             };
-        }
-
-        /** Ends the time of use of the last value. */
-        public void end() {
-            last.end();
         }
     }
 

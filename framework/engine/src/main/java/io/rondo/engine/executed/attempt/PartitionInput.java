@@ -72,30 +72,18 @@ final class PartitionInput implements TaskInput {
                 }
                 if (first.lend(input)) {
                     continue;
-                } else if (overwritesViews) {
-                    giveBorrowedViews(first);
-                } else {
+                } else if (!overwritesViews) {
                     first.receive(input.key(), input.value());
+                } else if (input instanceof ReduceInput<?, ?> groups) {
+                    BorrowedView.lendGroup(input.key(), groups.values(), first::receive);
+                } else {
+                    BorrowedView.lend(input.key(), input.value(), first::receive);
                 }
             } catch (Exception | Error e) {
                 throw task.failure(e);
             }
         }
         return true;
-    }
-
-    private void giveBorrowedViews(SourceOperator first) throws Exception {
-        BorrowedView<?> key = BorrowedView.of(input.key());
-        if (input instanceof ReduceInput<?, ?> groups) {
-            BorrowedView.Values<?> values = new BorrowedView.Values<>(groups.values());
-            first.receive(key.value(), values);
-            values.end();
-        } else {
-            BorrowedView<?> value = BorrowedView.of(input.value());
-            first.receive(key.value(), value.value());
-            value.end();
-        }
-        key.end();
     }
 
     @Override

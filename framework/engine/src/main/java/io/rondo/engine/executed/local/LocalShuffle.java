@@ -60,19 +60,10 @@ public final class LocalShuffle<K, V> {
         bytes.seal();
         try (Partition partition =
                 new Partition(List.of(segment), Partition.Order.SORT, flat, shape.keys(), settings)) {
-            reduce(new ReduceInput<>(partition, shape), reducer, out);
-        }
-    }
-
-    /** A view is overwritten as soon as it is no longer valid. */
-    private static <K, V, K2, V2> void reduce(Groups<K, V> groups, Reducer<K, V, K2, V2> reducer, Emitter<K2, V2> out)
-            throws Exception {
-        while (groups.nextGroup()) {
-            BorrowedView<K> key = BorrowedView.of(groups.key());
-            BorrowedView.Values<V> values = new BorrowedView.Values<>(groups.values());
-            reducer.reduce(key.value(), values, out);
-            key.end();
-            values.end();
+            for (Groups<K, V> groups = new ReduceInput<>(partition, shape); groups.nextGroup(); ) {
+                BorrowedView.lendGroup(
+                        groups.key(), groups.values(), (key, values) -> reducer.reduce(key, values, out));
+            }
         }
     }
 }
