@@ -1,5 +1,8 @@
 package io.rondo.engine.executed.attempt;
 
+import io.rondo.base.error.ErrorCode;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.executed.resources.AttemptTimer.Work;
 import io.rondo.engine.executed.resources.DataSettings;
@@ -72,8 +75,29 @@ final class ShuffleInputs implements AutoCloseable {
         return opened.get(opened.size() - 1);
     }
 
-    /** Loads all partitions of a shuffle. Throws {@link LookupTable.TooLarge} as soon as they are known not to fit. */
-    LookupTable table(Shuffle shuffle, long maxBytes) throws Exception {
+    /** Loads all partitions of a shuffle, and refuses them as soon as they are known not to fit. */
+    LookupTable table(Shuffle shuffle, String memoryAdvice) throws Exception {
+        // The rest of the heap is what the engine and a young generation need at least.
+        long maxBytes = Runtime.getRuntime().maxMemory() / 4 * 3;
+        try {
+            return load(shuffle, maxBytes);
+        } catch (LookupTable.TooLarge | OutOfMemoryError e) {
+            // A task's own plan has no source lines, so the lookup is named by the stages that make it.
+            List<String> stages =
+                    graph.senders(shuffle).stream().map(host::label).toList();
+            throw new RondoException(
+                    ErrorKind.RESOURCE,
+                    ErrorCode.LOOKUP_TOO_LARGE.text(),
+                    "The lookup from stage " + String.join(" and ", stages)
+                            + " is too large: a task holds all of it in memory, and has at most "
+                            + (Math.min(maxBytes, LookupTable.MAX_BYTES) >> 20)
+                            + " MiB for it. Use a join in its place"
+                            + (maxBytes < LookupTable.MAX_BYTES ? ", or " + memoryAdvice + "." : "."),
+                    e);
+        }
+    }
+
+    private LookupTable load(Shuffle shuffle, long maxBytes) throws Exception {
         LookupTable.Builder table = new LookupTable.Builder(maxBytes, bytes -> task.pinTable(shuffle, bytes));
         List<SegmentSource> segments = allSegments(shuffle);
         table.requireRoom(segments.stream().mapToLong(SegmentSource::length).sum());

@@ -406,7 +406,8 @@ public final class TaskAttempt implements TaskHost, Closeable {
 
     @Override
     public LookupTable table(Shuffle shuffle) throws Exception {
-        LookupTable table = shared(shuffle.id(), LookupTable.class, threads -> load(shuffle));
+        LookupTable table =
+                shared(shuffle.id(), LookupTable.class, threads -> shuffles.table(shuffle, job.memoryAdvice()));
         pinTable(shuffle, table.bytes());
         return table;
     }
@@ -414,15 +415,6 @@ public final class TaskAttempt implements TaskHost, Closeable {
     @Override
     public void pinTable(Shuffle shuffle, long bytes) {
         host.memory().pin(List.of(job.shared(), shuffle.id()), bytes, attempt::checkCancelled);
-    }
-
-    private LookupTable load(Shuffle shuffle) throws Exception {
-        try {
-            return shuffles.table(shuffle, LookupLimit.bytes());
-        } catch (LookupTable.TooLarge | OutOfMemoryError e) {
-            throw LookupLimit.refusal(
-                    graph.senders(shuffle).stream().map(host::label).toList(), job.memoryAdvice(), e);
-        }
     }
 
     @Override
