@@ -28,7 +28,6 @@ import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.planned.physical.TaskNames;
-import io.rondo.engine.planned.stage.JobLimits;
 import io.rondo.engine.recorded.FailedAt;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -82,10 +81,6 @@ final class LocalRun implements AutoCloseable {
         void saw(OutputPlan<?, ?> output, Object key, Object value);
     }
 
-    LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Function<String, Storage> storages) {
-        this(job, planned, storages, (long) (Runtime.getRuntime().maxMemory() * JobLimits.DATA_SHARE_OF_HEAP));
-    }
-
     LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Function<String, Storage> storages, long memory) {
         this.job = job;
         this.planned = planned;
@@ -113,11 +108,7 @@ final class LocalRun implements AutoCloseable {
 
     /** Runs and commits the job. Exceptions of the user's code pass unchanged but for a {@link FailedAt}. */
     LocalEngine.Outcome run() throws Exception {
-        withSinks(sinks -> {
-            runTasks(0, null);
-            sinks.prepare(receipts);
-            sinks.publish();
-        });
+        run(0, null, true);
         return new LocalEngine.Outcome(files, counters);
     }
 
@@ -127,19 +118,18 @@ final class LocalRun implements AutoCloseable {
      * @param lostAttempts how many attempts of each task run before the one that counts
      */
     void rehearse(int lostAttempts, Witness witness) throws Exception {
-        withSinks(sinks -> runTasks(lostAttempts, witness));
+        run(lostAttempts, witness, false);
     }
 
-    private interface Work {
-        void run(DirectCommit sinks) throws Exception;
-    }
-
-    private void withSinks(Work work) throws Exception {
+    private void run(int lostAttempts, Witness witness, boolean commits) throws Exception {
         JobStorages.Use storages = JobStorages.use(common.storages());
         try (storages;
                 DirectCommit sinks = new DirectCommit(planned.plan(), name)) {
             sinks.reserve();
-            work.run(sinks);
+            runTasks(lostAttempts, witness);
+            if (commits) {
+                sinks.commit(receipts);
+            }
         } catch (ConnectorFailure e) {
             throw e.getCause() instanceof ConnectorRefusal refusal ? refusal.asIllegalPlan() : (Exception) e.getCause();
         }
