@@ -1,6 +1,7 @@
 package io.rondo.engine.executed.attempt;
 
 import io.rondo.engine.executed.operator.BatchHost;
+import io.rondo.engine.executed.operator.Unchecked;
 import io.rondo.engine.executed.resources.AttemptTimer.Work;
 import io.rondo.engine.executed.table.ParallelWork;
 import io.rondo.plan.cores.IdleCores;
@@ -138,10 +139,8 @@ final class BroadcastTables {
             if (pieces > 0) {
                 done.join();
             }
-            if (failure instanceof Error error) {
-                throw error;
-            } else if (failure != null) {
-                throw (RuntimeException) failure;
+            if (failure != null) {
+                throw Unchecked.rethrow(failure);
             }
         }
     }

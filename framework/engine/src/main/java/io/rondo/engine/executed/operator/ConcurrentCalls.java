@@ -3,6 +3,7 @@ package io.rondo.engine.executed.operator;
 import io.rondo.api.CurrentTask;
 import io.rondo.api.Emitter;
 import io.rondo.api.Function1;
+import io.rondo.engine.data.disk.Interrupts;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.recorded.graph.Form;
 import java.util.ArrayDeque;
@@ -157,8 +158,6 @@ final class ConcurrentCalls extends ObjectOperator {
                 }
             }
         }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Interrupts.restore(interrupted);
     }
 }

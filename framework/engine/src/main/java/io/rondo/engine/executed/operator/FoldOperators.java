@@ -17,7 +17,7 @@ final class FoldOperators {
 
     private FoldOperators() {}
 
-    private static Fold fold(OperatorContext context) {
+    static Fold fold(OperatorContext context) {
         PlanNode node = context.node();
         Step start =
                 context.plan().steps().get(node.table().orElseThrow().values().step());
@@ -33,7 +33,7 @@ final class FoldOperators {
     static BatchOperator pairsAsKeys(OperatorContext context) {
         Layout in = context.input();
         BatchOperator next = context.batches();
-        return batch -> next.accept(batch.withPairsAsKeys(in.keys(), in.values()));
+        return batch -> next.accept(batch.withPairsAsKeys(in));
     }
 
     static BatchOperator partialFold(OperatorContext context) {
@@ -52,12 +52,6 @@ final class FoldOperators {
                 context.plan().binding().spills(),
                 context.host(),
                 context.batches());
-    }
-
-    static BatchOperator aggregateResults(OperatorContext context) {
-        boolean passesKeys = context.task().graph().physical().version() >= FoldResults.KEYS_PASS_SINCE_LEVEL;
-        return new FoldResults(
-                fold(context).columnar(), context.output(), passesKeys, context.cursor(), context.batches());
     }
 
     static BatchOperator topResults(OperatorContext context) {

@@ -30,7 +30,7 @@ public final class OperatorContext implements Closeable {
     private final Task task;
     private final PlanNode node;
     private final List<OperatorContext> consumers;
-    private Operator operator;
+    private final Operator operator;
     private long rowsInBatches;
 
     /** Null unless the node's mapper or reducer needs one. */
@@ -53,17 +53,12 @@ public final class OperatorContext implements Closeable {
         }
     }
 
-    private OperatorContext(Task task, PlanNode node, List<OperatorContext> consumers) {
+    /** Makes the operator of a node, whose consumers have been made. */
+    public OperatorContext(Task task, PlanNode node, List<OperatorContext> consumers) throws Exception {
         this.task = task;
         this.node = node;
         this.consumers = consumers;
-    }
-
-    /** Makes the operator of a node, whose consumers have been made. */
-    public static OperatorContext create(Task task, PlanNode node, List<OperatorContext> consumers) throws Exception {
-        OperatorContext context = new OperatorContext(task, node, consumers);
-        context.operator = Operators.create(context);
-        return context;
+        this.operator = Operators.create(this);
     }
 
     public Operator operator() {

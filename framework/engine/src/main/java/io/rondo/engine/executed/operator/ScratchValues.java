@@ -19,10 +19,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -39,27 +39,20 @@ public final class ScratchValues implements Closeable {
 
     private final BatchHost host;
     private final long maxBytes;
-    private final Set<SharedFile> files = new HashSet<>();
+
+    /** How many of its segments each file has left. */
+    private final Map<PagedBytes, Integer> files = new HashMap<>();
 
     /** Null until the first spill. */
     private Encoder encoder;
 
     /** The file that takes further spills; null if all have been sealed. */
-    private SharedFile unsealed;
+    private PagedBytes unsealed;
 
     /** Null until the first sort. */
     private DataSettings sorting;
 
-    private static final class SharedFile {
-        final PagedBytes bytes;
-        int segments;
-
-        SharedFile(PagedBytes bytes) {
-            this.bytes = bytes;
-        }
-    }
-
-    private record Segment(SharedFile file, SegmentSource source) {}
+    private record Segment(PagedBytes file, SegmentSource source) {}
 
     ScratchValues(BatchHost host, long maxBytes, Spills spills) {
         this.host = host;
@@ -105,17 +98,16 @@ public final class ScratchValues implements Closeable {
             host.reserve(maxBytes);
         }
         if (unsealed == null) {
-            unsealed = new SharedFile(PagedBytes.onDisk(host.scratch()));
-            files.add(unsealed);
+            unsealed = PagedBytes.onDisk(host.scratch());
         }
-        unsealed.segments++;
-        return new Segment(unsealed, encoder.write(values, unsealed.bytes));
+        files.merge(unsealed, 1, Integer::sum);
+        return new Segment(unsealed, encoder.write(values, unsealed));
     }
 
     private List<SegmentSource> readable(List<Segment> segments) throws IOException {
         if (unsealed != null) {
-            unsealed.bytes.seal();
-            host.spilled(unsealed.bytes.length());
+            unsealed.seal();
+            host.spilled(unsealed.length());
             unsealed = null;
         }
         return segments.stream().map(Segment::source).toList();
@@ -180,9 +172,9 @@ public final class ScratchValues implements Closeable {
         public void delete() {
             try {
                 for (Segment segment : segments) {
-                    if (--segment.file.segments == 0 && segment.file != unsealed) {
+                    if (files.merge(segment.file, -1, Integer::sum) == 0 && segment.file != unsealed) {
                         files.remove(segment.file);
-                        segment.file.bytes.close();
+                        segment.file.close();
                     }
                 }
                 segments.clear();
@@ -196,7 +188,7 @@ public final class ScratchValues implements Closeable {
     @Override
     public void close() {
         try (Closer all = new Closer()) {
-            files.forEach(file -> all.add(file.bytes));
+            files.keySet().forEach(all::add);
             files.clear();
         }
     }

@@ -69,13 +69,11 @@ public final class Driver implements Closeable {
     }
 
     private void create(PlanNode node) throws Exception {
-        List<OperatorContext> consumers = new ArrayList<>();
-        for (int id : node.consumers()) {
-            if (operators.containsKey(id)) {
-                consumers.add(operators.get(id));
-            }
-        }
-        operators.put(node.id(), OperatorContext.create(task, node, consumers));
+        List<OperatorContext> consumers = node.consumers().stream()
+                .filter(operators::containsKey)
+                .map(operators::get)
+                .toList();
+        operators.put(node.id(), new OperatorContext(task, node, consumers));
         task.host().dropForeignInterrupt();
     }
 
@@ -151,9 +149,7 @@ public final class Driver implements Closeable {
     }
 
     private void check() {
-        for (Runnable check : task.checks()) {
-            check.run();
-        }
+        task.checks().forEach(Runnable::run);
     }
 
     /** The rows that each operator has taken, under names such as {@code 2 filter}, in the order of the plan. */
