@@ -22,6 +22,7 @@ import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.PhysicalPlanner;
+import io.rondo.engine.planned.usage.Effects.Effect;
 import io.rondo.engine.planned.usage.PlanEffects;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.Action;
@@ -96,7 +97,7 @@ public final class KeySampler {
     private static boolean isRepeatable(JobPlan plan, PlanEffects effects, int step) {
         return plan.leadingTo(step).stream()
                 .mapToObj(id -> effects.of(plan.steps().get(id)))
-                .noneMatch(own -> own.leavesTrace() || own.usesSharedObject());
+                .noneMatch(own -> own.leavesTrace() || own.may(Effect.USE_SHARED_OBJECT));
     }
 
     private List<KeyRanges.Sample> sample(StageGraph graph, BitSet steps, int records) {

@@ -5,6 +5,7 @@ import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.Pipeline;
 import io.rondo.engine.planned.physical.PlanNode;
 import io.rondo.engine.planned.physical.StageGraph;
+import io.rondo.engine.planned.usage.Effects.Effect;
 import io.rondo.engine.planned.usage.PlainData;
 import io.rondo.engine.planned.usage.PlanEffects;
 import io.rondo.engine.planned.usage.code.KnownClasses;
@@ -123,9 +124,9 @@ final class Pipelines {
         }
         for (PlanNode other : nodesIn(tasksOf(node))) {
             Step beside = graph.step(other);
-            boolean mayRead =
-                    effects.of(beside).readsCounter() || !effects.of(beside).isCertain();
-            if (mayRead && effects.of(step).counts() && beside.state() != StateScope.STATELESS) {
+            boolean mayRead = effects.of(beside).may(Effect.READ_COUNTER)
+                    || !effects.of(beside).isCertain();
+            if (mayRead && effects.of(step).may(Effect.COUNT) && beside.state() != StateScope.STATELESS) {
                 return Optional.of(beside.shown() + " may read its counter");
             } else if (needsDefinition(step) && state.containsKey(beside.id())) { // which define might reset
                 return Optional.of("it is given no class, and " + beside.shown() + " may keep state");

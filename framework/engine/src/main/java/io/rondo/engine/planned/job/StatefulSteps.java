@@ -9,6 +9,7 @@ import io.rondo.base.log.Warnings;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.ObjectStep;
 import io.rondo.engine.planned.usage.Effects;
+import io.rondo.engine.planned.usage.Effects.Effect;
 import io.rondo.engine.planned.usage.PlanEffects;
 import io.rondo.engine.planned.usage.code.KnownClasses;
 import io.rondo.engine.planned.usage.code.Members;
@@ -69,8 +70,7 @@ public final class StatefulSteps {
                 fixedSteps.or(plan.leadingTo(step.id()));
             } else if (step.state() == StateScope.STATELESS) {
                 verdicts.add(new Verdict(step, true, "the program declares it", false));
-            } else if (!effects.of(step).functions().isEmpty()
-                    || !effects.of(step).mappersAndReducers().isEmpty()) {
+            } else if (effects.of(step).callsUser()) {
                 verdicts.add(new Verdict(step, true, "the code keeps nothing", false));
             }
         }
@@ -113,7 +113,7 @@ public final class StatefulSteps {
         Optional<String> changed = seenToChange(step);
         if (changed.isPresent()) {
             return Optional.of("it changes " + changed.get());
-        } else if (own.readsCounter()) {
+        } else if (own.may(Effect.READ_COUNTER)) {
             return Optional.of("it reads a counter of its task");
         } else if (step.form() instanceof Form.Pipe) {
             return Optional.of("each task starts its command once");
@@ -132,7 +132,7 @@ public final class StatefulSteps {
         }
         if (own.useOfTask().isPresent()) {
             return own.useOfTask();
-        } else if (own.holdsBuffer()) {
+        } else if (own.may(Effect.HOLD_BUFFER)) {
             return Optional.of("it keeps a ByteView or a codec, which may change");
         } else if (own.shared().isPresent() && sharedStateChanges) {
             return Optional.of(
@@ -146,7 +146,7 @@ public final class StatefulSteps {
 
     /** What all threads of the step would share and change, such as "the static field Find.brands". */
     private Optional<String> seenToChange(Step step) {
-        if (effects.withCallbacks(step).racesOnSharedObject()) {
+        if (effects.withCallbacks(step).may(Effect.RACE_ON_SHARED_OBJECT)) {
             return Optional.of("an object of TaskContext.shared that is not thread-safe");
         }
         List<String> names = effects.withCallbacks(step).staticFieldsSeenToChange().stream()

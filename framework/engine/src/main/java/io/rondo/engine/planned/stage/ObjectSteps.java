@@ -1,6 +1,7 @@
 package io.rondo.engine.planned.stage;
 
 import io.rondo.engine.planned.usage.Effects;
+import io.rondo.engine.planned.usage.Effects.Effect;
 import io.rondo.engine.planned.usage.PlanEffects;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
@@ -60,7 +61,7 @@ public final class ObjectSteps {
         needed.forEach(steps::keepPlaces);
         for (int id : ShownSteps.of(plan).keySet()) {
             if (!plan.steps().get(id).functions().isEmpty()) {
-                steps.found.putIfAbsent(id, new ObjectStep(id, false, "it stops when show has its rows"));
+                steps.takeObjects(id, "it stops when show has its rows");
             }
         }
         return List.copyOf(steps.found.values());
@@ -72,26 +73,25 @@ public final class ObjectSteps {
             tie(
                     step,
                     earlier -> effects.of(earlier).shared().isPresent()
-                            && (own.changes() || effects.of(earlier).changes()),
+                            && (own.may(Effect.CHANGE) || effects.of(earlier).may(Effect.CHANGE)),
                     step.shown() + " may share " + own.shared().get() + " with an earlier step");
         }
         if (own.shared().isPresent()
-                && own.changes()
+                && own.may(Effect.CHANGE)
                 && step.form() instanceof Form.Windows windows
                 && windows.hasOtherFunctions()) {
-            found.putIfAbsent(
-                    step.id(),
-                    new ObjectStep(
-                            step.id(),
-                            false,
-                            "its functions may share " + own.shared().get()));
+            takeObjects(step.id(), "its functions may share " + own.shared().get());
         }
-        if (own.comparesReferences()) {
+        if (own.may(Effect.COMPARE_REFERENCES)) {
             tie(
                     step,
                     ObjectSteps::givesObjects,
                     step.shown() + " may compare references" + (own.isCertain() ? "" : " in code that cannot be seen"));
         }
+    }
+
+    private void takeObjects(int step, String cause) {
+        found.putIfAbsent(step, new ObjectStep(step, false, cause));
     }
 
     private static boolean givesObjects(Step step) {
@@ -121,13 +121,13 @@ public final class ObjectSteps {
             Step step = plan.steps().get(id);
             if (handedOn(step).stream().anyMatch(tied::get) || (step.id() != last.id() && first.test(step))) {
                 tied.set(id);
-                found.putIfAbsent(id, new ObjectStep(id, false, cause));
+                takeObjects(id, cause);
             }
         }
     }
 
     private void isolate(Step last, String cause) {
-        found.putIfAbsent(last.id(), new ObjectStep(last.id(), false, cause));
+        takeObjects(last.id(), cause);
         for (int id :
                 sameTask(last, step -> found.containsKey(step.id())).stream().toArray()) {
             Step step = plan.steps().get(id);
@@ -154,7 +154,7 @@ public final class ObjectSteps {
                 && !(asking.action() instanceof Action.Each each
                         && (each.code() == Action.Code.USER
                                 || effects.of(asking).isCertain())
-                        && effects.of(asking).asksForInput())) {
+                        && effects.of(asking).may(Effect.ASK_FOR_INPUT))) {
             return;
         }
         List<Step> task = sameTask(asking, step -> true).stream()

@@ -1,6 +1,7 @@
 package io.rondo.engine.planned.usage;
 
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.planned.usage.Effects.Effect;
 import io.rondo.engine.planned.usage.code.CallGraph;
 import io.rondo.engine.planned.usage.code.Callee;
 import io.rondo.engine.planned.usage.code.Members;
@@ -153,7 +154,7 @@ final class Callbacks {
         for (Field field : initialiser.staticChanges().seen().keySet()) {
             if (field.getDeclaringClass() != type) {
                 effects.shares("the static field " + Members.nameOf(field));
-                effects.change();
+                effects.add(Effect.CHANGE);
             }
         }
         if (type.isEnum()) { // whose constants come from values() and valueOf too

@@ -4,6 +4,7 @@ import io.rondo.api.Args;
 import io.rondo.api.Mapper;
 import io.rondo.api.Reducer;
 import io.rondo.engine.data.bytecode.Stateless;
+import io.rondo.engine.planned.usage.Effects.Effect;
 import io.rondo.engine.planned.usage.code.KnownClasses;
 import io.rondo.engine.planned.usage.code.Members;
 import io.rondo.engine.recorded.graph.TaskBinding;
@@ -119,7 +120,7 @@ final class CapturedObjects {
             code.effects().shares("a captured " + object.getClass().getSimpleName());
         }
         if (object instanceof IdentityHashMap || name.equals("java.util.Collections$SetFromMap")) {
-            code.effects().compare();
+            code.effects().add(Effect.COMPARE_REFERENCES);
         }
         if (object instanceof SortedMap<?, ?> sorted) {
             comparators.add(sorted.comparator());

@@ -6,6 +6,7 @@ import io.rondo.engine.data.codec.DataType;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,28 @@ import org.objectweb.asm.tree.MethodInsnNode;
  * be seen is assumed to do all of it.
  */
 public final class Effects {
+    /** One thing that the functions may do. */
+    public enum Effect {
+        /** Change anything, be it only an object of their own. */
+        CHANGE,
+        LOG,
+        /** Use one of the job's counters. */
+        COUNT,
+        /** Ask for a counter's value, which tells how far the task has come. */
+        READ_COUNTER,
+        /** Keep a view, a buffer or a codec of Rondo's, whose changes are not traced. */
+        HOLD_BUFFER,
+        /** Tell two equal records, or two equal boxes, apart. */
+        COMPARE_REFERENCES,
+        /** Ask where in which file a record stood. */
+        ASK_FOR_INPUT,
+        /** Ask for an object of {@code TaskContext.shared}. */
+        USE_SHARED_OBJECT,
+        /** Change such an object in a way that is seen not to be thread-safe. */
+        RACE_ON_SHARED_OBJECT
+    }
+
+    private final Set<Effect> possible = EnumSet.noneOf(Effect.class);
     private final Set<Constant> constantsCompared = new LinkedHashSet<>();
     private final Set<Constant> constantsPassed = new LinkedHashSet<>();
     private final List<Object> functions = new ArrayList<>();
@@ -26,15 +49,6 @@ public final class Effects {
     private final Set<Field> staticFieldsSeenToChange = new LinkedHashSet<>();
     private String shared;
     private String useOfTask;
-    private boolean changes;
-    private boolean logs;
-    private boolean counts;
-    private boolean readsCounter;
-    private boolean holdsBuffer;
-    private boolean compares;
-    private boolean asksForInput;
-    private boolean usesSharedObject;
-    private boolean racesOnSharedObject;
     private boolean seen = true;
 
     Effects() {}
@@ -68,15 +82,7 @@ public final class Effects {
         copy.staticFieldsThatMayChange.addAll(staticFieldsThatMayChange);
         copy.shared = shared;
         copy.useOfTask = useOfTask;
-        copy.changes = changes;
-        copy.logs = logs;
-        copy.counts = counts;
-        copy.readsCounter = readsCounter;
-        copy.holdsBuffer = holdsBuffer;
-        copy.compares = compares;
-        copy.asksForInput = asksForInput;
-        copy.usesSharedObject = usesSharedObject;
-        copy.racesOnSharedObject = racesOnSharedObject;
+        copy.possible.addAll(possible);
         copy.seen = seen;
         return copy;
     }
@@ -86,29 +92,22 @@ public final class Effects {
         return Optional.ofNullable(shared);
     }
 
-    /** Whether they may change anything, be it only an object of their own. */
-    public boolean changes() {
-        return changes;
+    public boolean may(Effect effect) {
+        return possible.contains(effect);
+    }
+
+    void add(Effect effect) {
+        possible.add(effect);
     }
 
     /** Whether a call may leave a trace, so that it must not be made twice. */
     public boolean leavesTrace() {
-        return logs || changesSharedState();
+        return may(Effect.LOG) || changesSharedState();
     }
 
     /** Whether they may change something that another function reads. No function reads a log. */
     public boolean changesSharedState() {
-        return shared != null && changes;
-    }
-
-    /** Whether they may tell two equal records, or two equal boxes, apart. */
-    public boolean comparesReferences() {
-        return compares;
-    }
-
-    /** Whether they may ask where in which file a record stood. */
-    public boolean asksForInput() {
-        return asksForInput || !seen;
+        return shared != null && may(Effect.CHANGE);
     }
 
     /** Whether all their code was seen. */
@@ -134,6 +133,11 @@ public final class Effects {
     /** The user's classes of mappers and reducers that the engine calls, whether it makes their instances or is given them. */
     public Set<Class<?>> mappersAndReducers() {
         return Collections.unmodifiableSet(mappersAndReducers);
+    }
+
+    /** Whether the engine calls any code of the user. */
+    public boolean callsUser() {
+        return !functions.isEmpty() || !mappersAndReducers.isEmpty();
     }
 
     void callsMapperOrReducer(Class<?> type) {
@@ -170,26 +174,6 @@ public final class Effects {
         useOfTask = useOfTask == null ? how : useOfTask;
     }
 
-    /** Whether they may ask for an object of {@code TaskContext.shared}. */
-    public boolean usesSharedObject() {
-        return usesSharedObject;
-    }
-
-    void useSharedObject() {
-        usesSharedObject = true;
-    }
-
-    /** Whether they are seen to change such an object in a way that is not thread-safe. */
-    public boolean racesOnSharedObject() {
-        return racesOnSharedObject;
-    }
-
-    void changeSharedObject(boolean races) {
-        shares("a shared object that it changes");
-        changes = true;
-        racesOnSharedObject |= races;
-    }
-
     void calls(Object function) {
         functions.add(function);
     }
@@ -198,45 +182,10 @@ public final class Effects {
         shared = shared == null ? what : shared;
     }
 
-    void change() {
-        changes = true;
-    }
-
-    /** Whether they may use one of the job's counters. */
-    public boolean counts() {
-        return counts;
-    }
-
-    /** Whether they may ask for a counter's value, which tells how far the task has come. */
-    public boolean readsCounter() {
-        return readsCounter;
-    }
-
-    void count(boolean reads) {
-        counts = true;
-        readsCounter |= reads;
-    }
-
-    /** Whether they keep a view, a buffer or a codec of Rondo's, whose changes are not traced. */
-    public boolean holdsBuffer() {
-        return holdsBuffer;
-    }
-
     void holds(Class<?> type) {
-        holdsBuffer |=
-                type.getPackageName().equals(ByteView.class.getPackageName()) || Codec.class.isAssignableFrom(type);
-    }
-
-    void log() {
-        logs = true;
-    }
-
-    void askForInput() {
-        asksForInput = true;
-    }
-
-    void compare() {
-        compares = true;
+        if (type.getPackageName().equals(ByteView.class.getPackageName()) || Codec.class.isAssignableFrom(type)) {
+            add(Effect.HOLD_BUFFER);
+        }
     }
 
     void uses(Constant constant, boolean inComparison) {
@@ -245,8 +194,7 @@ public final class Effects {
 
     void unseen(String what) {
         shares(what);
-        changes = true;
-        compares = true;
+        Collections.addAll(possible, Effect.CHANGE, Effect.COMPARE_REFERENCES, Effect.ASK_FOR_INPUT);
         seen = false;
     }
 }

@@ -1,6 +1,7 @@
 package io.rondo.engine.planned.usage;
 
 import io.rondo.engine.data.bytecode.PlainRecords;
+import io.rondo.engine.planned.usage.Effects.Effect;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -86,7 +87,7 @@ public final class NeededComponents {
             if (!use.escapes() && !use.returned()) {
                 Effects effects = Effects.of(List.of(function));
                 if (!effects.leavesTrace()
-                        && !effects.counts()
+                        && !effects.may(Effect.COUNT)
                         && effects.useOfTask().isEmpty()) {
                     return use.read();
                 }

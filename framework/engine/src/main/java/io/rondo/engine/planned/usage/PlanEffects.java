@@ -64,7 +64,7 @@ public final class PlanEffects {
     /** The same with all that others may call on the objects that the step makes, reads, emits or looks up. */
     public Effects withCallbacks(Step step) {
         Effects own = of(step);
-        if (own.functions().isEmpty() && own.mappersAndReducers().isEmpty()) {
+        if (!own.callsUser()) {
             return own;
         } else if (!withCallbacks.containsKey(step.id())) {
             withCallbacks.put(step.id(), codes.get(step.id()).followCallbacks(rowsOf(step), productsBefore(step)));
@@ -75,9 +75,9 @@ public final class PlanEffects {
     /** The program's own methods that the steps may run. */
     List<Callee> ownMethods() {
         List<Callee> methods = new ArrayList<>();
-        for (int id : plan.needed().stream().toArray()) {
-            withCallbacks(plan.steps().get(id));
-            methods.addAll(codes.get(id).ownMethods());
+        for (Step step : plan.neededSteps()) {
+            withCallbacks(step);
+            methods.addAll(codes.get(step.id()).ownMethods());
         }
         return methods;
     }

@@ -6,6 +6,7 @@ import io.rondo.api.TaskContext;
 import io.rondo.engine.data.bytecode.ClassFile;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Properties;
+import io.rondo.engine.planned.usage.Effects.Effect;
 import io.rondo.engine.planned.usage.code.CallGraph;
 import io.rondo.engine.planned.usage.code.Callee;
 import io.rondo.engine.planned.usage.code.KnownClasses;
@@ -327,7 +328,7 @@ final class ReachableCode {
                 Callee callee = calls.selected(receiver, call.name, call.descriptor);
                 add(callee);
                 if (callee == null && !receiver.isInterface()) {
-                    effects.change(); // inherited from the JDK
+                    effects.add(Effect.CHANGE); // inherited from the JDK
                 }
             }
         }
@@ -349,7 +350,7 @@ final class ReachableCode {
         }
         Comparisons comparisons = Comparisons.in(method);
         if (comparisons.mayBeOfRebuiltObjects()) {
-            effects.compare();
+            effects.add(Effect.COMPARE_REFERENCES);
         }
         ValueUses uses = null;
         for (AbstractInsnNode instruction : method.code().instructions) {
@@ -367,11 +368,11 @@ final class ReachableCode {
                 uses = uses == null ? new ValueUses(method, false) : uses;
                 // An array's initialiser, as for the arguments of String.format, changes nothing that others have.
                 if (uses.operand(instruction, 0).stream().anyMatch(array -> array.getOpcode() != Opcodes.ANEWARRAY)) {
-                    effects.change();
+                    effects.add(Effect.CHANGE);
                 }
             } else if ((opcode == Opcodes.PUTFIELD && !initialises(method, (FieldInsnNode) instruction))
                     || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE)) {
-                effects.change();
+                effects.add(Effect.CHANGE);
             }
         }
     }
@@ -383,7 +384,11 @@ final class ReachableCode {
         }
         ValueChanges.Change change = new ValueChanges(calls, own).ofResult(method, call);
         if (change != ValueChanges.Change.NONE) {
-            effects.changeSharedObject(change == ValueChanges.Change.PLAIN);
+            effects.shares("a shared object that it changes");
+            effects.add(Effect.CHANGE);
+        }
+        if (change == ValueChanges.Change.PLAIN) {
+            effects.add(Effect.RACE_ON_SHARED_OBJECT);
         }
     }
 
@@ -411,11 +416,14 @@ final class ReachableCode {
     void call(Class<?> caller, MethodInsnNode call) {
         Class<?> named = Members.load(caller, call.owner);
         if (KnownClasses.isLibraryLogger(named)) {
-            effects.log();
+            effects.add(Effect.LOG);
         } else if (named.isArray() || KnownClasses.isOfJdk(named)) {
             callOfJdk(call);
         } else if (named == Counter.class) {
-            effects.count(call.name.equals("value"));
+            effects.add(Effect.COUNT);
+            if (call.name.equals("value")) {
+                effects.add(Effect.READ_COUNTER);
+            }
         } else if (named == TaskContext.class) {
             callOfContext(call.name);
         } else if (!KnownClasses.isOfRondo(named)) {
@@ -432,9 +440,9 @@ final class ReachableCode {
 
     private void callOfContext(String method) {
         if (method.startsWith("input")) {
-            effects.askForInput();
+            effects.add(Effect.ASK_FOR_INPUT);
         } else if (method.equals("shared")) {
-            effects.useSharedObject();
+            effects.add(Effect.USE_SHARED_OBJECT);
         } else if (!FOR_STATELESS_STEPS.contains(method)) {
             effects.seesTask("it calls TaskContext." + method);
         }
@@ -444,13 +452,13 @@ final class ReachableCode {
         if (KnownClasses.isReflective(call)) {
             effects.unseen("code that it calls by reflection");
         } else if (call.name.equals("identityHashCode") || call.owner.equals("java/util/IdentityHashMap")) {
-            effects.compare();
-            effects.change();
+            effects.add(Effect.COMPARE_REFERENCES);
+            effects.add(Effect.CHANGE);
         } else if (!KnownClasses.isConfined(call) || call.name.equals("setDefault")) { // of a time zone or a locale
             effects.shares("what " + call.owner.substring(call.owner.lastIndexOf('/') + 1) + " reaches");
-            effects.change();
+            effects.add(Effect.CHANGE);
         } else if (!KnownClasses.onlyReads(call) || call.desc.contains("Ljava/util/Random;")) {
-            effects.change();
+            effects.add(Effect.CHANGE);
         }
     }
 
@@ -522,7 +530,7 @@ final class ReachableCode {
             effects.uses(new Constant.InField(field), inComparison);
         }
         if (access.getOpcode() == Opcodes.PUTSTATIC) {
-            effects.change();
+            effects.add(Effect.CHANGE);
         }
         if (!field.isSynthetic() && !(isFinal && KnownClasses.isConstant(field.getType()))) {
             effects.shares("the static field " + Members.nameOf(field));
@@ -591,7 +599,7 @@ final class ReachableCode {
             } else if (instruction.getOpcode() == Opcodes.NEW) {
                 Class<?> made = Members.load(type, ((TypeInsnNode) instruction).desc);
                 if (made == IdentityHashMap.class) {
-                    effects.compare();
+                    effects.add(Effect.COMPARE_REFERENCES);
                 } else if (KnownClasses.isOfUser(made)) {
                     addProduct(made);
                 }
