@@ -104,26 +104,22 @@ public final class NeededComponents {
      */
     public boolean onlyReads(Step step, int input) {
         Class<?> type = types[step.inputs().get(input)];
-        if (step.action() instanceof Action.Join join) {
-            return join.type() != JoinType.COGROUP
-                    && onlyReads(join.result(), join.exchanged() ? 1 - input : input, type);
-        }
-        Form form = step.form();
-        Form.Reader each = form.ofEachRecord().orElse(null);
-        if (each != null && !(form instanceof Form.FlatMap)) {
-            return onlyReads(each.function(), each.parameter(), type);
-        } else if (form instanceof Form.Start start) {
-            return start.aggregation()
-                    .readers()
-                    .filter(all -> all.stream().allMatch(reader -> onlyReads(reader, 0, type)))
-                    .isPresent();
-        }
-        return step.action() instanceof Action.Write || step.action() instanceof Action.Union;
+        return readersOf(step, input)
+                .map(all -> !(step.form() instanceof Form.FlatMap)
+                        && all.stream()
+                                .map(reader -> FunctionUse.of(reader.function(), reader.parameter(), type))
+                                .noneMatch(use -> use.escapes() || use.returned()))
+                .orElse(step.action() instanceof Action.Write || step.action() instanceof Action.Union);
     }
 
-    private static boolean onlyReads(Object function, int parameter, Class<?> type) {
-        FunctionUse use = FunctionUse.of(function, parameter, type);
-        return !use.escapes() && !use.returned();
+    /** The functions to which a step gives each value of an input. Empty unless they are all that sees it there. */
+    private static Optional<List<Form.Reader>> readersOf(Step step, int input) {
+        if (step.action() instanceof Action.Join join && join.type() != JoinType.COGROUP) {
+            return Optional.of(List.of(new Form.Reader(join.result(), join.exchanged() ? 1 - input : input)));
+        } else if (step.form() instanceof Form.Start start) {
+            return start.aggregation().readers().map(Form::readersOf);
+        }
+        return step.form().ofEachRecord().map(List::of);
     }
 
     /** The components of the values that this step leaves which any later step may read. */
@@ -226,5 +222,51 @@ public final class NeededComponents {
     private static BitSet or(BitSet changed, BitSet other) {
         changed.or(other);
         return changed;
+    }
+
+    /**
+     * Finds the components that a plan needs of a record within another, as of the order in
+     * {@code record Sale(Order order, Customer customer)} after {@code join(customers, Sale::new)}.
+     */
+    private record HeldComponents(JobPlan plan, Subject subject) {
+        /** What a step needs of an argument that its function puts into its result. All, if the function does more with it. */
+        static BitSet of(JobPlan plan, Step step, Object function, int parameter, Class<?> record) {
+            Class<?> result = step.types().valueClass();
+            if (result == record || !PlainRecords.isPlain(result) || !PlainRecords.isPlain(record)) {
+                return all(record);
+            }
+            FunctionUse use = FunctionUse.of(function, parameter, Subject.wrappedIn(result, record));
+            BitSet needed = use.returned() ? all(record) : use.read();
+            for (int place : use.wrapped().stream().toArray()) {
+                Subject held = Subject.heldBy(result, place);
+                needed.or(held.record() == record ? new HeldComponents(plan, held).after(step) : all(record));
+            }
+            return needed;
+        }
+
+        private BitSet after(Step step) {
+            BitSet needed = new BitSet();
+            for (Step next : plan.steps()) {
+                for (int input = 0; input < next.inputs().size(); input++) {
+                    if (next.inputs().get(input) == step.id()) {
+                        needed.or(neededBy(next, input));
+                    }
+                }
+            }
+            return needed;
+        }
+
+        private BitSet neededBy(Step step, int input) {
+            Optional<List<Form.Reader>> readers = readersOf(step, input);
+            if (readers.isEmpty()) {
+                return all(subject.record());
+            }
+            BitSet needed = step.form().keepsValues() ? after(step) : new BitSet();
+            for (Form.Reader reader : readers.get()) {
+                FunctionUse use = FunctionUse.of(reader.function(), reader.parameter(), subject);
+                needed.or(use.returned() ? all(subject.record()) : use.read());
+            }
+            return needed;
+        }
     }
 }
