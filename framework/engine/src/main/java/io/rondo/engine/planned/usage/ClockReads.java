@@ -112,9 +112,9 @@ public final class ClockReads {
     }
 
     /** Whether a condition guards the reading, as for an argument's default, or its object is set to another time. */
-    private static boolean mayBeUnused(Callee method, MethodInsnNode call) {
+    private boolean mayBeUnused(Callee method, MethodInsnNode call) {
         try {
-            ValueUses uses = new ValueUses(method, true);
+            ValueUses uses = calls.usesIn(method);
             boolean reset = resultsOf(uses, call).stream()
                     .flatMap(result -> uses.of(result).stream())
                     .anyMatch(use -> use.operand() == 0
@@ -133,14 +133,10 @@ public final class ClockReads {
     }
 
     /** Whether only the year or the month is used, which all tasks almost always agree on. */
-    private static boolean isCoarse(Callee method, MethodInsnNode call) {
-        try {
-            ValueUses uses = new ValueUses(method, true);
-            return call.owner.matches("java/time/Year(Month)?")
-                    || givesOnlyYearOrMonth(uses, resultsOf(uses, call), MAX_CHAINED_CALLS);
-        } catch (UnknownCode unreadable) {
-            return false;
-        }
+    private boolean isCoarse(Callee method, MethodInsnNode call) {
+        ValueUses uses = calls.usesIn(method);
+        return call.owner.matches("java/time/Year(Month)?")
+                || givesOnlyYearOrMonth(uses, resultsOf(uses, call), MAX_CHAINED_CALLS);
     }
 
     /** Follows a time through calls such as {@code minusMonths}, which make another time of it. */

@@ -5,9 +5,7 @@ import io.rondo.engine.planned.usage.code.Callee;
 import io.rondo.engine.planned.usage.code.KnownClasses;
 import io.rondo.engine.planned.usage.code.ValueUses;
 import io.rondo.engine.planned.usage.code.Walker;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.objectweb.asm.Opcodes;
@@ -28,7 +26,6 @@ final class LoggedTime {
     /** The methods in which the readers of a field and the callers of a method are sought. */
     private final Set<Callee> methods;
 
-    private final Map<Callee, ValueUses> uses = new HashMap<>();
     private final Set<AbstractInsnNode> followed = new HashSet<>();
 
     private LoggedTime(CallGraph calls, Class<?> program, Set<Callee> defining) {
@@ -52,13 +49,9 @@ final class LoggedTime {
         }
     }
 
-    private ValueUses uses(Callee method) {
-        return uses.computeIfAbsent(method, absent -> new ValueUses(method, true));
-    }
-
     private boolean escapes(Callee method, AbstractInsnNode value) {
         if (followed.add(value)) {
-            for (ValueUses.Use use : uses(method).of(value)) {
+            for (ValueUses.Use use : calls.usesIn(method).of(value)) {
                 if (escapesAt(method, use.instruction(), use.operand())) {
                     return true;
                 }
@@ -100,7 +93,7 @@ final class LoggedTime {
     }
 
     private boolean receiverEscapes(Callee method, AbstractInsnNode change) {
-        for (AbstractInsnNode receiver : uses(method).operand(change, 0)) {
+        for (AbstractInsnNode receiver : calls.usesIn(method).operand(change, 0)) {
             boolean local = receiver.getOpcode() == Opcodes.NEW
                     || receiver.getOpcode() == Opcodes.ANEWARRAY
                     || receiver instanceof MethodInsnNode;
@@ -112,7 +105,7 @@ final class LoggedTime {
     }
 
     private boolean escapesIn(Callee callee, int parameter) {
-        return !methods.contains(callee) || escapes(callee, uses(callee).parameter(parameter));
+        return !methods.contains(callee) || escapes(callee, calls.usesIn(callee).parameter(parameter));
     }
 
     /** Follows each read of a field or call of a method. If there is none here, other code is taken to have one. */

@@ -40,7 +40,7 @@ final class StaticChanges {
             Callee getter = calls.target(method.owner(), call, null);
             FieldInsnNode returned = getter == null ? null : ValueChanges.returnedField(getter, Opcodes.GETSTATIC);
             if (returned != null) {
-                add(method, call, Members.field(Members.load(getter.owner(), returned.owner), returned.name));
+                add(method, call, Members.field(getter.owner(), returned));
             }
         }
     }

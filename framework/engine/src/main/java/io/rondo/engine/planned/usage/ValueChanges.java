@@ -6,10 +6,8 @@ import io.rondo.engine.planned.usage.code.KnownClasses;
 import io.rondo.engine.planned.usage.code.Members;
 import io.rondo.engine.planned.usage.code.ValueUses;
 import java.lang.reflect.Field;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -64,7 +62,6 @@ final class ValueChanges {
 
     private final CallGraph calls;
     private final OwnCode own;
-    private final Map<Callee, ValueUses> usesByMethod = new HashMap<>();
     private final Set<AbstractInsnNode> followed = new HashSet<>();
 
     ValueChanges(CallGraph calls, OwnCode own) {
@@ -88,15 +85,11 @@ final class ValueChanges {
     private Change follow(Callee method, AbstractInsnNode value, boolean concurrent) {
         Change found = Change.NONE;
         if (followed.add(value)) {
-            for (ValueUses.Use use : usesIn(method).of(value)) {
+            for (ValueUses.Use use : calls.usesIn(method).of(value)) {
                 found = found.or(by(method, use.instruction(), use.operand(), concurrent));
             }
         }
         return found;
-    }
-
-    private ValueUses usesIn(Callee method) {
-        return usesByMethod.computeIfAbsent(method, first -> new ValueUses(method, true));
     }
 
     private Change by(Callee method, AbstractInsnNode use, int operand, boolean concurrent) {
@@ -110,13 +103,13 @@ final class ValueChanges {
                     ? direct.or(byResult(method, call, concurrent))
                     : direct;
         } else if (opcode == Opcodes.PUTFIELD && operand == 1) {
-            return byAlias(fieldOf(method, (FieldInsnNode) use), concurrent);
+            return byAlias(Members.field(method.owner(), (FieldInsnNode) use), concurrent);
         } else if (operand != 0) {
             return Change.NONE;
         } else if (opcode == Opcodes.PUTFIELD || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE)) {
             return Change.PLAIN;
         } else if (opcode == Opcodes.GETFIELD) {
-            return follow(method, use, isConcurrent(fieldOf(method, (FieldInsnNode) use)));
+            return follow(method, use, isConcurrent(Members.field(method.owner(), (FieldInsnNode) use)));
         }
         return opcode == Opcodes.CHECKCAST || opcode == Opcodes.AALOAD ? follow(method, use, concurrent) : Change.NONE;
     }
@@ -143,14 +136,10 @@ final class ValueChanges {
                 own.has(named) ? calls.named(named, call.name, call.desc).orElse(null) : null;
         FieldInsnNode returned = callee == null ? null : returnedField(callee, Opcodes.GETFIELD);
         if (returned != null) {
-            return follow(method, call, isConcurrent(fieldOf(callee, returned)));
+            return follow(method, call, isConcurrent(Members.field(callee.owner(), returned)));
         }
         Matcher opening = Calls.OPENING.matcher(call.owner + "." + call.name);
         return opening.matches() ? follow(method, call, concurrent && opening.group("view") != null) : Change.NONE;
-    }
-
-    private static Field fieldOf(Callee method, FieldInsnNode access) {
-        return Members.field(Members.load(method.owner(), access.owner), access.name);
     }
 
     /** The instruction with this opcode whose field a method returns; null if there is none. */
@@ -172,7 +161,7 @@ final class ValueChanges {
         if (callee != null) {
             return callee.is(Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE)
                     ? Change.NONE
-                    : follow(callee, usesIn(callee).parameter(operand), concurrent);
+                    : follow(callee, calls.usesIn(callee).parameter(operand), concurrent);
         }
         while (named != null && !KnownClasses.isOfJdk(named)) { // the method may be inherited, as from a HashMap
             named = own.has(named) ? named.getSuperclass() : null;

@@ -4,8 +4,10 @@ import io.rondo.engine.data.bytecode.ClassFile;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -23,6 +25,7 @@ import org.objectweb.asm.tree.MethodNode;
 public class CallGraph {
     public static final String INITIALISER = "<clinit>";
 
+    private final Map<Callee, ValueUses> uses = new HashMap<>();
     private Class<?> unreadable;
 
     /** The bytecode of a class. By default it is only that which is certain to have been loaded. */
@@ -63,6 +66,11 @@ public class CallGraph {
             }
         }
         return reached;
+    }
+
+    /** The def-use chains of a method, through its variables. They are found once. */
+    public ValueUses usesIn(Callee method) {
+        return uses.computeIfAbsent(method, first -> new ValueUses(method, true));
     }
 
     /** Null unless the class itself declares the method. */

@@ -1,6 +1,7 @@
 package io.rondo.engine.planned.usage.code;
 
 import java.lang.reflect.Field;
+import org.objectweb.asm.tree.FieldInsnNode;
 
 /** Resolves the classes and fields that instructions name. Throws {@link UnknownCode} if one is missing. */
 public final class Members {
@@ -28,6 +29,10 @@ public final class Members {
         } catch (NoSuchFieldException | LinkageError missing) {
             throw new UnknownCode(missing);
         }
+    }
+
+    public static Field field(Class<?> caller, FieldInsnNode access) {
+        return field(load(caller, access.owner), access.name);
     }
 
     /** @param owner null for a static field, whose class this initialises */

@@ -201,7 +201,7 @@ final class StateTracer implements Walker.FlowRules<Traced> {
 
     private Traced field(FieldInsnNode access, List<Traced> operands) {
         Site site = site(access);
-        Field field = Members.field(Members.load(method.owner(), access.owner), access.name);
+        Field field = Members.field(method.owner(), access);
         Traced owner = Modifier.isStatic(field.getModifiers())
                 ? Traced.of(site.heap.staticsOf(field.getDeclaringClass()))
                 : operands.get(0);
