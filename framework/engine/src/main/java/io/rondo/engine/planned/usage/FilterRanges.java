@@ -342,21 +342,17 @@ public final class FilterRanges {
                 return call.owner.startsWith("java/") || Terms.readsArguments(call) || ofEnum
                         ? callOfJdk(call, operation.operands(), path)
                         : List.of(path.enter(terms.callee(operation)));
-            } else if (operation.opcode() == Opcodes.PUTFIELD && first instanceof Term.Row && record.isRecord()) {
-                String field = ((FieldInsnNode) operation.instruction()).name;
-                if (!(operation.operand(1) instanceof Component stored
-                        && stored.shown().equals(field))) {
-                    changed.add(field);
+            } else if (operation.instruction() instanceof FieldInsnNode field && first instanceof Term.Row) {
+                if (operation.opcode() == Opcodes.PUTFIELD && record.isRecord()) {
+                    if (!(operation.operand(1) instanceof Component stored
+                            && stored.shown().equals(field.name))) {
+                        changed.add(field.name);
+                    }
+                    return List.of(path.next(null));
+                } else if (operation.opcode() == Opcodes.GETFIELD && changed.contains(field.name)) {
+                    keep(path.facts(), name + " tests " + field.name + ", which the constructor changes");
+                    return List.of();
                 }
-                return List.of(path.next(null));
-            } else if (operation.opcode() == Opcodes.GETFIELD
-                    && first instanceof Term.Row
-                    && changed.contains(((FieldInsnNode) operation.instruction()).name)) {
-                keep(
-                        path.facts(),
-                        name + " tests " + ((FieldInsnNode) operation.instruction()).name
-                                + ", which the constructor changes");
-                return List.of();
             }
             return List.of(
                     Walker.isReturn(operation.instruction()) ? path.leave() : path.next(terms.resultOf(operation)));
@@ -464,32 +460,35 @@ public final class FilterRanges {
             int opcode = jump.opcode();
             Term first = jump.operand(0);
             boolean testsNull = opcode == IFNULL || opcode == IFNONNULL;
-            List<Path<Term, List<Limit>>> ways = new ArrayList<>();
-            if (opcode >= IFEQ && opcode <= IF_ICMPLE) {
-                Term tested = opcode <= IFLE ? first : Sign.ofNumbers(first, jump.operand(1), 0);
-                for (boolean taken : List.of(true, false)) {
-                    side(tested, opcode <= IFLE ? opcode : opcode - IF_ICMPEQ + IFEQ, taken, path.facts())
-                            .ifPresent(limits -> ways.add(path.with(limits).jump(taken)));
-                }
+            if (opcode >= IFEQ && opcode <= IFLE) {
+                return sides(first, opcode, path);
+            } else if (opcode >= IF_ICMPEQ && opcode <= IF_ICMPLE) {
+                return sides(Sign.ofNumbers(first, jump.operand(1), 0), opcode - IF_ICMPEQ + IFEQ, path);
             } else if (opcode == Opcodes.IF_ACMPEQ || opcode == Opcodes.IF_ACMPNE) {
                 require(isEnum(first) && Terms.classOf(first) == Terms.classOf(jump.operand(1)));
                 Term same = Sign.of(first, jump.operand(1), 0, (NOT_NULL | Ranges.NULL) & ~EQUAL, EQUAL);
-                for (boolean taken : List.of(true, false)) {
-                    side(same, opcode == Opcodes.IF_ACMPEQ ? IFNE : IFEQ, taken, path.facts())
-                            .ifPresent(limits -> ways.add(path.with(limits).jump(taken)));
-                }
+                return sides(same, opcode == Opcodes.IF_ACMPEQ ? IFNE : IFEQ, path);
             } else if (testsNull && first instanceof Known known) {
-                ways.add(path.jump((known.value() == null) == (opcode == IFNULL)));
+                return List.of(path.jump((known.value() == null) == (opcode == IFNULL)));
             } else if (testsNull && first instanceof Component component && Terms.isComparable(component)) {
+                List<Path<Term, List<Limit>>> ways = new ArrayList<>();
                 if (mayBeNull(component, path.facts())) {
                     ways.add(path.with(with(path.facts(), component, null, Ranges.NULL))
                             .jump(opcode == IFNULL));
                 }
                 ways.add(
                         path.with(with(path.facts(), component, null, NOT_NULL)).jump(opcode != IFNULL));
-            } else {
-                require(opcode == GOTO);
-                ways.add(path.jump(true));
+                return ways;
+            }
+            require(opcode == GOTO);
+            return List.of(path.jump(true));
+        }
+
+        private List<Path<Term, List<Limit>>> sides(Term tested, int opcode, Path<Term, List<Limit>> path) {
+            List<Path<Term, List<Limit>>> ways = new ArrayList<>();
+            for (boolean taken : List.of(true, false)) {
+                side(tested, opcode, taken, path.facts())
+                        .ifPresent(limits -> ways.add(path.with(limits).jump(taken)));
             }
             return ways;
         }

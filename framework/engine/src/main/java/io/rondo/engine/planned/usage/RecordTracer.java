@@ -10,6 +10,7 @@ import io.rondo.engine.planned.usage.code.UnknownCode;
 import io.rondo.engine.planned.usage.code.Walker;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
@@ -318,17 +319,10 @@ final class RecordTracer {
 
         /** Whether this is the start of a {@code switch} whose cases are all patterns. */
         private boolean switchesOnTypes(AbstractInsnNode instruction) {
-            if (!(instruction instanceof InvokeDynamicInsnNode dynamic)
-                    || !dynamic.bsm.getOwner().equals("java/lang/runtime/SwitchBootstraps")
-                    || !dynamic.bsm.getName().equals("typeSwitch")) {
-                return false;
-            }
-            for (Object label : dynamic.bsmArgs) {
-                if (!(label instanceof Type)) {
-                    return false;
-                }
-            }
-            return true;
+            return instruction instanceof InvokeDynamicInsnNode dynamic
+                    && dynamic.bsm.getOwner().equals("java/lang/runtime/SwitchBootstraps")
+                    && dynamic.bsm.getName().equals("typeSwitch")
+                    && Arrays.stream(dynamic.bsmArgs).allMatch(Type.class::isInstance);
         }
     }
 }

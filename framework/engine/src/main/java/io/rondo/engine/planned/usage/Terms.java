@@ -154,16 +154,13 @@ final class Terms {
     private Term field(Class<?> owner, FieldInsnNode access, Object of) {
         try {
             Field field = Members.load(owner, access.owner).getDeclaredField(access.name);
-            if ((Modifier.isFinal(field.getModifiers())
+            UnknownCode.require((Modifier.isFinal(field.getModifiers())
                             || (!Modifier.isVolatile(field.getModifiers()) && settled.getAsBoolean()))
-                    && (of != null || mayInitialize(field.getDeclaringClass()))
-                    && field.trySetAccessible()) {
-                return Known.of(field.get(of), access.desc);
-            }
-        } catch (ReflectiveOperationException inherited) {
+                    && (of != null || mayInitialize(field.getDeclaringClass())));
+            return Known.of(Members.valueOf(field, of), access.desc);
+        } catch (NoSuchFieldException inherited) {
             throw new UnknownCode();
         }
-        throw new UnknownCode();
     }
 
     /** Whether nobody can tell when a class is initialized, or if it ever is. */

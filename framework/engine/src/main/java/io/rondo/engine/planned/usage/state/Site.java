@@ -85,9 +85,7 @@ final class Site {
     }
 
     List<Condition> conditions() {
-        List<Condition> conditions = new ArrayList<>();
-        control.forEach(arm -> conditions.add(arm.condition()));
-        return conditions;
+        return control.stream().map(Condition.Arm::condition).toList();
     }
 
     Traced read(Cell cell) {
