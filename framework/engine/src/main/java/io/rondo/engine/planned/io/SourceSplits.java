@@ -14,9 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.IntConsumer;
 
 /** Encodes the splits of a source on the client, and decodes them in tasks. */
 public final class SourceSplits {
@@ -29,20 +27,9 @@ public final class SourceSplits {
      * The tasks' inputs. Without any split there is an empty one, so that the job still writes its outputs.
      *
      * @param input the source's place among the plan's inputs
-     * @param length the wanted bytes of a split
-     * @param checkCount throws if there are too many splits
-     * @throws ConnectorFailure if the source fails, or its splits cannot travel
+     * @throws ConnectorFailure if the splits cannot travel
      */
-    public static List<InputSplit> of(int input, Source<?, ?, ?> source, long length, IntConsumer checkCount) {
-        List<? extends Split> splits = ConnectorFailure.calling(
-                source.name(), () -> Objects.requireNonNull(source.splits(length), "splits returned null"));
-        return of(input, source, splits, checkCount);
-    }
-
-    /** The same for splits that the source has given already. */
-    public static List<InputSplit> of(
-            int input, Source<?, ?, ?> source, List<? extends Split> splits, IntConsumer checkCount) {
-        checkCount.accept(splits.size());
+    public static List<InputSplit> of(int input, Source<?, ?, ?> source, List<? extends Split> splits) {
         Map<Class<?>, Codec<Object>> codecs = new HashMap<>();
         List<InputSplit> all = new ArrayList<>();
         for (Split split : splits) {

@@ -124,11 +124,12 @@ final class InputSplitter {
     }
 
     private List<InputSplit> fromSource(int input, Source<?, ?, ?> source, Optional<List<? extends Split>> known) {
-        return asking(
-                source,
-                () -> known.isPresent()
-                        ? SourceSplits.of(input, source, known.get(), InputSplitter::requireTaskLimit)
-                        : SourceSplits.of(input, source, splitBytes, InputSplitter::requireTaskLimit));
+        return asking(source, () -> {
+            List<? extends Split> splits = known.orElseGet(() -> ConnectorFailure.calling(
+                    source.name(), () -> Objects.requireNonNull(source.splits(splitBytes), "splits returned null")));
+            requireTaskLimit(splits.size());
+            return SourceSplits.of(input, source, splits);
+        });
     }
 
     /** What a source has after a position. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Range;
 import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.Source;
 import io.rondo.engine.planned.io.SourceSplits;
 import io.rondo.engine.recorded.InputSplit;
 import java.util.List;
@@ -44,10 +45,13 @@ class ReducerCountTest {
     }
 
     @Test
-    void generatedRecordsCountAHundredBytes() {
-        assertEquals(
-                2, TWO_SLOTS.forBytes(ReducerCount.bytes(SourceSplits.of(0, Range.of(1_000_000, 1), 1, count -> {}))));
-        assertEquals(1, TWO_SLOTS.forBytes(ReducerCount.bytes(SourceSplits.of(0, Range.of(1_000, 1), 1, count -> {}))));
+    void generatedRecordsCountAHundredBytes() throws Exception {
+        assertEquals(2, TWO_SLOTS.forBytes(bytesOf(Range.of(1_000_000, 1))));
+        assertEquals(1, TWO_SLOTS.forBytes(bytesOf(Range.of(1_000, 1))));
+    }
+
+    private static long bytesOf(Source<?, ?, ?> source) throws Exception {
+        return ReducerCount.bytes(SourceSplits.of(0, source, source.splits(1)));
     }
 
     @Test
