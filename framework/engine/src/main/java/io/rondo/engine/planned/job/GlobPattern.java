@@ -30,15 +30,10 @@ final class GlobPattern {
         List<String> parts = new ArrayList<>();
         int depth = 0;
         int begin = 0;
-        for (int i = 0; i < paths.length(); i++) {
-            char c = paths.charAt(i);
-            if (c == '\\') {
-                i++;
-            } else if (c == '{') {
-                depth++;
-            } else if (c == '}') {
-                depth--;
-            } else if (c == ',' && depth == 0) {
+        for (int i = unescaped(paths, "{},", 0); i >= 0; i = unescaped(paths, "{},", i + 1)) {
+            if (paths.charAt(i) != ',') {
+                depth += paths.charAt(i) == '{' ? 1 : -1;
+            } else if (depth == 0) {
                 parts.add(paths.substring(begin, i));
                 begin = i + 1;
             }
@@ -53,7 +48,7 @@ final class GlobPattern {
         List<String> open = new ArrayList<>(List.of(pattern));
         while (!open.isEmpty()) {
             String next = open.remove(open.size() - 1);
-            int brace = unescaped(next, '{', 0);
+            int brace = unescaped(next, "{", 0);
             if (brace < 0) {
                 done.add(next);
                 continue;
@@ -70,12 +65,12 @@ final class GlobPattern {
         return done;
     }
 
-    /** The next position of a character without a backslash before it; -1 if there is none. */
-    private static int unescaped(String pattern, char wanted, int from) {
+    /** The next position of one of these characters without a backslash before it; -1 if there is none. */
+    private static int unescaped(String pattern, String wanted, int from) {
         for (int i = from; i < pattern.length(); i++) {
             if (pattern.charAt(i) == '\\') {
                 i++;
-            } else if (pattern.charAt(i) == wanted) {
+            } else if (wanted.indexOf(pattern.charAt(i)) >= 0) {
                 return i;
             }
         }
@@ -84,13 +79,9 @@ final class GlobPattern {
 
     private static int end(String pattern, int brace) {
         int depth = 0;
-        for (int i = brace; i < pattern.length(); i++) {
-            char c = pattern.charAt(i);
-            if (c == '\\') {
-                i++;
-            } else if (c == '{') {
-                depth++;
-            } else if (c == '}' && --depth == 0) {
+        for (int i = brace; i >= 0; i = unescaped(pattern, "{}", i + 1)) {
+            depth += pattern.charAt(i) == '{' ? 1 : -1;
+            if (depth == 0) {
                 return i;
             }
         }
@@ -153,7 +144,7 @@ final class GlobPattern {
 
     /** The position of the bracket that closes a set. The first character of a set may be a bracket itself. */
     private static int endOfSet(String pattern, int begin) {
-        int end = unescaped(pattern, ']', pattern.startsWith("]", begin) ? begin + 1 : begin);
+        int end = unescaped(pattern, "]", pattern.startsWith("]", begin) ? begin + 1 : begin);
         if (end < 0) {
             throw bad(pattern, "a bracket is not closed");
         }
