@@ -23,31 +23,30 @@ public record StateReport(List<Verdict> verdicts) {
     /** Each line follows a line break. */
     public String text() {
         Map<String, List<String>> statelessByReason = new LinkedHashMap<>();
-        List<String> stateful = new ArrayList<>();
+        List<Verdict> stateful = new ArrayList<>();
         for (Verdict verdict : verdicts) {
             if (verdict.stateless()) {
                 statelessByReason
                         .computeIfAbsent(verdict.reason(), reason -> new ArrayList<>())
                         .add(verdict.step().shown());
             } else {
-                stateful.add(verdict.step().shown() + " may keep state, since " + verdict.reason() + ".");
+                stateful.add(verdict);
             }
         }
         List<String> lines = new ArrayList<>();
         statelessByReason.forEach(
                 (reason, steps) -> lines.add("Stateless, since " + reason + ": " + String.join(", ", steps)));
-        lines.addAll(stateful);
+        stateful.forEach(
+                verdict -> lines.add(verdict.step().shown() + " may keep state, since " + verdict.reason() + "."));
         if (!stateful.isEmpty()) {
-            lines.add("Up to a step that may keep state, tasks are not fitted to the machine." + advice());
+            lines.add("Up to a step that may keep state, tasks are not fitted to the machine." + advice(stateful));
         }
         return lines.stream()
                 .map(line -> "\n" + ControlCharacters.escaped(line))
                 .collect(Collectors.joining());
     }
 
-    private String advice() {
-        List<Verdict> stateful =
-                verdicts.stream().filter(verdict -> !verdict.stateless()).toList();
+    private static String advice(List<Verdict> stateful) {
         List<String> declarable = stateful.stream()
                 .filter(Verdict::declarable)
                 .map(verdict -> verdict.step().shown())

@@ -125,7 +125,7 @@ public final class StatefulSteps {
         for (Class<?> type : own.mappersAndReducers()) {
             // Effects has seen the fields of an instance that the program has made.
             boolean isGiven = own.functions().stream().anyMatch(type::isInstance);
-            Optional<String> state = lifeCycleOf(type).or(() -> isGiven ? Optional.empty() : mutableFieldOf(type));
+            Optional<String> state = stateIn(type, !isGiven);
             if (state.isPresent()) {
                 return state;
             }
@@ -157,16 +157,24 @@ public final class StatefulSteps {
                 : Optional.of("the static field" + (names.size() > 1 ? "s " : " ") + String.join(", ", names));
     }
 
-    private static Optional<String> lifeCycleOf(Class<?> type) {
+    /** What the class of a mapper or reducer shows of state. */
+    private static Optional<String> stateIn(Class<?> type, boolean withFields) {
         try {
             if (overrides(type, "cleanup", Emitter.class)) {
                 return Optional.of(nameOf(type) + " has a cleanup");
+            } else if (overrides(type, "setup", TaskContext.class)) {
+                return Optional.of(nameOf(type) + " has a setup");
             }
-            return overrides(type, "setup", TaskContext.class)
-                    ? Optional.of(nameOf(type) + " has a setup")
-                    : Optional.empty();
-        } catch (NoSuchMethodException | LinkageError onlyInTasks) {
-            return unreadable(type);
+            for (Class<?> owner = type; withFields && owner != null; owner = owner.getSuperclass()) {
+                for (Field field : owner.getDeclaredFields()) {
+                    if (!Modifier.isStatic(field.getModifiers()) && !isConstant(field)) {
+                        return Optional.of("the field " + Members.nameOf(field) + " may change");
+                    }
+                }
+            }
+            return Optional.empty();
+        } catch (NoSuchMethodException | RuntimeException | LinkageError onlyInTasks) {
+            return Optional.of("Rondo cannot read the class " + type.getName());
         }
     }
 
@@ -175,28 +183,9 @@ public final class StatefulSteps {
         return declaring != Mapper.class && declaring != Reducer.class;
     }
 
-    private static Optional<String> mutableFieldOf(Class<?> type) {
-        try {
-            for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
-                for (Field field : owner.getDeclaredFields()) {
-                    if (!Modifier.isStatic(field.getModifiers()) && !isConstant(field)) {
-                        return Optional.of("the field " + Members.nameOf(field) + " may change");
-                    }
-                }
-            }
-            return Optional.empty();
-        } catch (RuntimeException | LinkageError onlyInTasks) {
-            return unreadable(type);
-        }
-    }
-
     private static boolean isConstant(Field field) {
         return Modifier.isFinal(field.getModifiers())
                 && (KnownClasses.isConstant(field.getType()) || KnownClasses.isLibraryLogger(field.getType()));
-    }
-
-    private static Optional<String> unreadable(Class<?> type) {
-        return Optional.of("Rondo cannot read the class " + type.getName());
     }
 
     private static String nameOf(Class<?> type) {
