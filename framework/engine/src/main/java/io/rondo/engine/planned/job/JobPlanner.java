@@ -201,13 +201,12 @@ public final class JobPlanner {
         List<PositionPiece> positions = new ArrayList<>(increments.next());
         Map<String, String> settings = new TreeMap<>(request.settings());
         settings.putAll(ids.addTo(outputs, positions, splits));
-        PlannedJob job = planned(
-                stateful,
-                splits,
-                outputs,
-                positions,
-                replaced,
-                withBeginning(request.withSettings(settings), plan, began));
+        if (replacesRows(plan)) {
+            // A source may take its snapshot while the job is planned, so the reservation would be too late a
+            // beginning.
+            settings.put(JobPlan.BEGAN, began.toString());
+        }
+        PlannedJob job = planned(stateful, splits, outputs, positions, replaced, request.withSettings(settings));
         checkWarnings.run();
         listener.planned(job);
         return job;
@@ -226,17 +225,10 @@ public final class JobPlanner {
         }
     }
 
-    /** A source may take its snapshot while the job is planned, so the reservation would be too late a beginning. */
-    private static JobRequest withBeginning(JobRequest request, JobPlan plan, Instant began) {
-        Map<String, String> settings = new TreeMap<>(request.settings());
-        for (OutputPlan<?, ?> output : plan.outputs()) {
-            if (TrackedSink.of(output.destination())
-                    .filter(table -> table.effect() == TrackedSink.Effect.REPLACES)
-                    .isPresent()) {
-                settings.put(JobPlan.BEGAN, began.toString());
-            }
-        }
-        return request.withSettings(settings);
+    private static boolean replacesRows(JobPlan plan) {
+        return plan.outputs().stream()
+                .flatMap(output -> TrackedSink.of(output.destination()).stream())
+                .anyMatch(table -> table.effect() == TrackedSink.Effect.REPLACES);
     }
 
     /** The splits of stateless steps follow the slots, unless the submitter has chosen their size. */
@@ -538,9 +530,8 @@ public final class JobPlanner {
     }
 
     private static RondoException failed(Program program, Throwable e, String why) {
-        StackTraceElement[] trace = e.getStackTrace();
         String own = program.getClass().getName();
-        String where = Arrays.stream(trace)
+        String where = Arrays.stream(e.getStackTrace())
                 .filter(frame -> frame.getClassName().startsWith(own))
                 .findFirst()
                 .map(frame -> " at " + frame)

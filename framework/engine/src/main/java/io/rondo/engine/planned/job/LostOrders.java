@@ -47,9 +47,7 @@ final class LostOrders {
     }
 
     static void warn(JobPlan plan) {
-        for (String warning : new LostOrders(plan).find()) {
-            Warnings.give(warning);
-        }
+        new LostOrders(plan).find().forEach(Warnings::give);
     }
 
     private Set<String> find() {

@@ -1,7 +1,6 @@
 package io.rondo.engine.planned.job;
 
 import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.InputFormat;
 import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.PlanNode;
 import io.rondo.engine.planned.physical.Shuffle;
@@ -114,13 +113,13 @@ record MoreTasks(StageGraph graph, StatefulSteps stateful, List<ObjectStep> obje
     }
 
     private boolean mayCut(int input) {
-        InputFormat<?, ?> format = graph.plan()
+        boolean hasLines = graph.plan()
                 .inputs()
                 .get(input)
                 .files()
-                .map(files -> files.format())
-                .orElse(null);
-        if (format == null || !LINES.contains(format.getClass()) || stateful.fixesSplitsOf(input)) {
+                .filter(files -> LINES.contains(files.format().getClass()))
+                .isPresent();
+        if (!hasLines || stateful.fixesSplitsOf(input)) {
             return false;
         }
         for (Stage stage : graph.stages()) {

@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.job;
 
+import io.rondo.base.lifecycle.Closer;
 import io.rondo.engine.planned.loading.ConstantPool;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,18 +49,12 @@ public final class SharedState {
         if (start.getName().startsWith(EXAMPLES)) {
             return Optional.empty();
         }
-        List<ZipFile> open = new ArrayList<>();
-        try {
-            try {
-                for (Path jar : jars) {
-                    open.add(new ZipFile(jar.toFile()));
-                }
-                return search(start.getName(), open, loader);
-            } finally {
-                for (ZipFile jar : open) {
-                    jar.close();
-                }
+        try (Closer closer = new Closer()) {
+            List<ZipFile> open = new ArrayList<>();
+            for (Path jar : jars) {
+                open.add(closer.add(new ZipFile(jar.toFile())));
             }
+            return search(start.getName(), open, loader);
         } catch (IOException | IndexOutOfBoundsException e) {
             return Optional.of("code that cannot be read");
         }

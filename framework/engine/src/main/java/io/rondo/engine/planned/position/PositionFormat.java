@@ -171,14 +171,9 @@ public final class PositionFormat {
     }
 
     private static List<String> fields(String line) {
-        List<String> fields = new ArrayList<>(4);
-        int start = 0;
-        for (int tab = line.indexOf('\t'); tab >= 0; tab = line.indexOf('\t', start)) {
-            fields.add(unescaped(line.substring(start, tab)));
-            start = tab + 1;
-        }
-        fields.add(unescaped(line.substring(start)));
-        return fields;
+        String[] fields = line.split("\t", -1);
+        Arrays.setAll(fields, i -> unescaped(fields[i]));
+        return Arrays.asList(fields);
     }
 
     private static String unescaped(String field) {

@@ -318,24 +318,19 @@ public final class Layouts {
     public JoinLayout join(Step step, Action.Join join) {
         int left = join.leftInput();
         int right = join.rightInput();
-        if (before(step, left).filter(in -> in.keys().isHashable()).isPresent()
+        Optional<Layout> probing = before(step, left).filter(in -> in.keys().isHashable());
+        if (probing.isPresent()
                 && before(step, right).isPresent()
                 && after(step).isPresent()) {
-            return new JoinLayout(
-                    before(step, left).orElseThrow(), before(step, right).orElseThrow(), after(step));
+            return new JoinLayout(probing.get(), before(step, right).orElseThrow(), after(step));
         }
         Shape keys = hashableKeys(step, left)
                 .orElseGet(() -> Shape.encoded(join.left().keys()));
-        return new JoinLayout(
-                new Layout(
-                        keys,
-                        values(step, left)
-                                .orElseGet(() -> Shape.encoded(join.left().values()))),
-                new Layout(
-                        keys,
-                        values(step, right)
-                                .orElseGet(() -> Shape.encoded(join.right().values()))),
-                Optional.empty());
+        Shape leftValues =
+                values(step, left).orElseGet(() -> Shape.encoded(join.left().values()));
+        Shape rightValues =
+                values(step, right).orElseGet(() -> Shape.encoded(join.right().values()));
+        return new JoinLayout(new Layout(keys, leftValues), new Layout(keys, rightValues), Optional.empty());
     }
 
     boolean joinFitsChunks(Step step, Action.Join join) {

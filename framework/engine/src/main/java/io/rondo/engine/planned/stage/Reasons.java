@@ -40,7 +40,9 @@ record Reasons(JobPlan plan, List<ObjectStep> objectSteps, Layouts layouts) {
         boolean fitsChunks = step.action() instanceof Action.Gather gather
                 ? layouts.foldFitsChunks(step, gather)
                 : layouts.joinFitsChunks(step, (Action.Join) step.action());
-        return sorted(fitsChunks && layouts.isOrderSeen(step));
+        return fitsChunks && layouts.isOrderSeen(step)
+                ? "sorted shuffle: an output or a mapper sees its order"
+                : "sorted shuffle";
     }
 
     /** For an operator that works on columns. */
@@ -50,10 +52,6 @@ record Reasons(JobPlan plan, List<ObjectStep> objectSteps, Layouts layouts) {
 
     private static boolean runsNoUsersCode(Step step) {
         return step.action() instanceof Action.Each && step.functions().isEmpty() && !step.isUsersMapper();
-    }
-
-    private static String sorted(boolean onlyForItsOrder) {
-        return onlyForItsOrder ? "sorted shuffle: an output or a mapper sees its order" : "sorted shuffle";
     }
 
     private String columns(Step read, Class<?> rows) {

@@ -77,11 +77,7 @@ final class StageDraft {
             }
             indexes.put(draft, index);
         }
-        List<Stage> stages = new ArrayList<>();
-        for (StageDraft draft : kept) {
-            stages.add(draft.stage(indexes, physical));
-        }
-        return stages;
+        return kept.stream().map(draft -> draft.stage(indexes, physical)).toList();
     }
 
     private boolean isLike(StageDraft other) {
@@ -115,10 +111,6 @@ final class StageDraft {
     }
 
     private static List<Integer> indexes(Set<StageDraft> stages, Map<StageDraft, Integer> all) {
-        Set<Integer> indexes = new TreeSet<>();
-        for (StageDraft stage : stages) {
-            indexes.add(all.get(stage));
-        }
-        return List.copyOf(indexes);
+        return stages.stream().map(all::get).distinct().sorted().toList();
     }
 }
