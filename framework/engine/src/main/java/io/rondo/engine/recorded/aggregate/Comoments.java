@@ -19,11 +19,7 @@ record Comoments(long count, double meanX, double meanY, double xx, double yy, d
 
     static Statistic correlation() {
         return Statistic.immutable(
-                Comoments.class,
-                Statistic.SAME,
-                (left, right) -> ((Comoments) left).plus((Comoments) right),
-                state -> ((Comoments) state).coefficient(),
-                Double.class);
+                Comoments.class, Statistic.SAME, Comoments::plus, Comoments::coefficient, Double.class);
     }
 
     private Comoments plus(Comoments other) {

@@ -23,24 +23,19 @@ public record DecimalTotal(long count, long unscaled, int scale, BigDecimal rest
             return Optional.empty();
         }
         return switch (aggregate.kind()) {
-            case SUM -> Optional.of(statistic(total -> ((DecimalTotal) total).sum(), BigDecimal.class));
-            case MEAN -> Optional.of(statistic(total -> ((DecimalTotal) total).mean(), Double.class));
-            case DECIMAL_MEAN ->
-                Optional.of(statistic(
-                        total -> Means.rounded(((DecimalTotal) total).total(), (Integer)
-                                aggregate.arguments().get(0)),
-                        BigDecimal.class));
+            case SUM -> Optional.of(statistic(DecimalTotal::sum, BigDecimal.class));
+            case MEAN -> Optional.of(statistic(DecimalTotal::mean, Double.class));
+            case DECIMAL_MEAN -> {
+                int scale = (Integer) aggregate.arguments().get(0);
+                yield Optional.of(statistic(sum -> Means.rounded(sum.total(), scale), BigDecimal.class));
+            }
             default -> Optional.empty();
         };
     }
 
-    private static Statistic statistic(Function1<Object, Object> finish, Class<?> result) {
+    private static Statistic statistic(Function1<DecimalTotal, ?> finish, Class<?> result) {
         return Statistic.immutable(
-                DecimalTotal.class,
-                one -> ofOne((BigDecimal) one),
-                (left, right) -> ((DecimalTotal) left).plus((DecimalTotal) right),
-                finish,
-                result);
+                DecimalTotal.class, one -> ofOne((BigDecimal) one), DecimalTotal::plus, finish, result);
     }
 
     static DecimalTotal ofOne(BigDecimal number) {

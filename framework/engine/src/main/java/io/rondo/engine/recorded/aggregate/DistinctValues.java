@@ -13,7 +13,6 @@ import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.ByteScan;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -52,16 +51,12 @@ final class DistinctValues extends KeptValues {
     static Statistic count(DataType type, Spills spills) {
         Codec<Object> values = Codecs.key(type);
         Additions additions = new Additions(type.type(), values);
-        Statistic count = new Statistic(
+        Statistic count = Statistic.<DistinctValues>ofStates(
                 additions::alone,
-                (left, right) -> ((DistinctValues) left).addAll((DistinctValues) right, additions, spills),
+                (left, right) -> left.addAll(right, additions, spills),
                 new FunctionCodec<>(
-                        "set of " + values.name(),
-                        false,
-                        (state, out) -> ((DistinctValues) state).write(out, spills),
-                        in -> read(in, spills)),
-                Optional.empty(),
-                state -> ((DistinctValues) state).result(spills),
+                        "set of " + values.name(), false, (set, out) -> set.write(out, spills), in -> read(in, spills)),
+                set -> set.result(spills),
                 Statistic.ZERO,
                 DataType.of(Long.class));
         boolean inPlace = type.type() == String.class || type.type() == Long.class || type.type() == Integer.class;

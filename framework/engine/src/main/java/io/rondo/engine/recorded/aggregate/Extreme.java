@@ -11,7 +11,6 @@ import io.rondo.engine.data.codec.FunctionCodec;
 import io.rondo.engine.data.codec.Orders;
 import io.rondo.engine.data.codec.ResultTypes;
 import java.util.Comparator;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** The state of {@code minBy} and {@code maxBy}: the best rank so far, and the result that belongs to it. */
@@ -34,23 +33,22 @@ record Extreme(Object rank, Object result) {
                 .thenComparing(Extreme::result, Orders.byBytes(Codecs.value(type)));
         UnaryOperator<Object> copyRank = Copies.of(rankType);
         UnaryOperator<Object> copyResult = Copies.of(type);
-        return new Statistic(
+        return Statistic.ofStates(
                 one -> new Extreme(copyRank.apply(((Extreme) one).rank), copyResult.apply(((Extreme) one).result)),
-                (left, right) -> order.compare((Extreme) right, (Extreme) left) < 0 ? right : left,
+                (left, right) -> order.compare(right, left) < 0 ? right : left,
                 codec(new Delimited<>(Codecs.value(rankType)), new Delimited<>(Codecs.value(type))),
-                Optional.empty(),
-                state -> ((Extreme) state).result,
+                Extreme::result,
                 Statistic.NULL,
                 type);
     }
 
-    private static Codec<Object> codec(Codec<Object> ranks, Codec<Object> results) {
+    private static Codec<Extreme> codec(Codec<Object> ranks, Codec<Object> results) {
         return new FunctionCodec<>(
                 results.name() + " by " + ranks.name(),
                 false,
                 (state, out) -> {
-                    ranks.write(((Extreme) state).rank, out);
-                    results.write(((Extreme) state).result, out);
+                    ranks.write(state.rank, out);
+                    results.write(state.result, out);
                 },
                 in -> new Extreme(ranks.read(in), results.read(in)));
     }

@@ -153,22 +153,22 @@ final class Means {
 
     /** @param numbers a class that all numbers belong to */
     static Statistic asDouble(Class<?> numbers) {
-        return of(numbers, total -> ((Total) total).mean(), Double.class);
+        return of(numbers, Total::mean, Double.class);
     }
 
     /** @param numbers a class that all numbers belong to */
     static Statistic asDecimal(Class<?> numbers, int scale) {
-        return of(numbers, total -> rounded((Total) total, scale), BigDecimal.class);
+        return of(numbers, total -> rounded(total, scale), BigDecimal.class);
     }
 
-    private static Statistic of(Class<?> numbers, Function1<Object, Object> finish, Class<?> result) {
+    private static Statistic of(Class<?> numbers, Function1<Total, ?> finish, Class<?> result) {
         if (numbers == Double.class || numbers == Float.class) {
             Statistic mean = Statistic.immutable(
                     OfDoubles.class,
                     numbers == Double.class
                             ? one -> new OfDoubles(1, (Double) one)
                             : one -> new OfDoubles(1, (Float) one),
-                    (left, right) -> ((OfDoubles) left).plus((OfDoubles) right),
+                    OfDoubles::plus,
                     finish,
                     result);
             return numbers == Float.class
@@ -181,7 +181,7 @@ final class Means {
             return Statistic.immutable(
                             OfLongs.class,
                             numbers == Long.class ? one -> OfLongs.of((Long) one) : one -> OfLongs.of((Integer) one),
-                            (left, right) -> ((OfLongs) left).plus((OfLongs) right),
+                            OfLongs::plus,
                             finish,
                             result)
                     .with(ColumnFold.of(numbers, (states, at, number) -> {
@@ -190,18 +190,9 @@ final class Means {
                     }));
         } else if (numbers == BigDecimal.class) {
             return Statistic.immutable(
-                    OfDecimals.class,
-                    one -> new OfDecimals(1, (BigDecimal) one),
-                    (left, right) -> ((OfDecimals) left).plus((OfDecimals) right),
-                    finish,
-                    result);
+                    OfDecimals.class, one -> new OfDecimals(1, (BigDecimal) one), OfDecimals::plus, finish, result);
         }
-        return Statistic.immutable(
-                OfAny.class,
-                one -> OfAny.of((Number) one),
-                (left, right) -> ((OfAny) left).plus((OfAny) right),
-                finish,
-                result);
+        return Statistic.immutable(OfAny.class, one -> OfAny.of((Number) one), OfAny::plus, finish, result);
     }
 
     /** @param numbers a class that all numbers belong to */
@@ -209,8 +200,8 @@ final class Means {
         Statistic deviation = Statistic.immutable(
                 Moments.class,
                 one -> new Moments(1, ((Number) one).doubleValue(), 0),
-                (left, right) -> ((Moments) left).plus((Moments) right),
-                state -> ((Moments) state).deviation(),
+                Moments::plus,
+                Moments::deviation,
                 Double.class);
         return numbers == Double.class ? deviation.with(ColumnFold.of(numbers, Moments::add)) : deviation;
     }

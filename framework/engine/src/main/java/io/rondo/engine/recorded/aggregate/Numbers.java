@@ -15,7 +15,6 @@ import java.nio.DoubleBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -45,13 +44,11 @@ final class Numbers extends KeptValues {
         if (!(fraction >= 0 && fraction <= 1)) {
             throw new IllegalPlan("percentile(…, " + fraction + "): give a fraction from 0 to 1, such as 0.95.");
         }
-        Statistic percentile = new Statistic(
+        Statistic percentile = Statistic.<Numbers>ofStates(
                 one -> new Numbers(((Number) one).doubleValue()),
-                (left, right) -> ((Numbers) left).addAll((Numbers) right, spills),
-                new FunctionCodec<>(
-                        "numbers", false, (state, out) -> ((Numbers) state).write(out, spills), in -> read(in, spills)),
-                Optional.empty(),
-                state -> ((Numbers) state).at(fraction),
+                (left, right) -> left.addAll(right, spills),
+                new FunctionCodec<>("numbers", false, (all, out) -> all.write(out, spills), in -> read(in, spills)),
+                all -> all.at(fraction),
                 Statistic.NULL,
                 DataType.of(Double.class));
         boolean inPlace = numbers == Double.class || numbers == Long.class || numbers == Integer.class;
@@ -243,12 +240,8 @@ final class Numbers extends KeptValues {
     /** The number of what has spilled comes first, as an int. So the length tells whether there is one. */
     private void write(ByteOutput out, Spills spills) {
         if (spilled != null) {
-            out.write(
-                    ByteBuffer.allocate(Integer.BYTES)
-                            .putInt(spills.numberOf(spilled))
-                            .array(),
-                    0,
-                    Integer.BYTES);
+            ByteBuffer number = ByteBuffer.allocate(Integer.BYTES).putInt(spills.numberOf(spilled));
+            out.write(number.array(), 0, Integer.BYTES);
         }
         fullBlocks.forEach(block -> write(block, BLOCK, out));
         write(tail, inTail, out);

@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** Keeps a state of another aggregate for each column that has had a value. For one thread. */
@@ -115,12 +114,11 @@ final class Pivot {
 
     static Statistic statistic(Aggregate<?, ?> aggregate, Spills spills) {
         Pivot pivot = new Pivot(aggregate, spills);
-        return new Statistic(
+        return Statistic.ofStates(
                 pivot::start,
                 pivot::merge,
                 new FunctionCodec<>(
                         pivot.columns.size() + " of " + pivot.codec.name(), false, pivot::write, pivot::read),
-                Optional.empty(),
                 pivot::finish,
                 () -> pivot.finish(new States()),
                 new DataType(Map.class, List.of(ResultTypes.of(aggregate.of(), VERB), pivot.inner.type())));
@@ -133,9 +131,8 @@ final class Pivot {
         return states;
     }
 
-    private Object merge(Object left, Object right) {
-        States states = (States) left;
-        ((States) right).byColumn.forEach((column, other) -> {
+    private States merge(States states, States others) {
+        others.byColumn.forEach((column, other) -> {
             Object own = states.byColumn.get(column);
             states.weigh(own, -1);
             Object merged = own == null ? other : inner.merge().combine(own, other);
@@ -144,22 +141,22 @@ final class Pivot {
         return states;
     }
 
-    private Object finish(Object states) throws Exception {
+    private Object finish(States states) throws Exception {
         Map<Object, Object> results = new LinkedHashMap<>();
         for (int i = 0; i < columns.size(); i++) {
-            results.put(columns.get(i), inner.result(((States) states).byColumn.get(i)));
+            results.put(columns.get(i), inner.result(states.byColumn.get(i)));
         }
         return results;
     }
 
-    private void write(Object states, ByteOutput out) {
-        ((States) states).byColumn.forEach((column, state) -> {
+    private void write(States states, ByteOutput out) {
+        states.byColumn.forEach((column, state) -> {
             out.writeLength(column);
             codec.write(state, out);
         });
     }
 
-    private Object read(ByteInput in) {
+    private States read(ByteInput in) {
         States states = new States();
         while (in.remaining() > 0) {
             states.put(in.readLength(), codec.read(in));

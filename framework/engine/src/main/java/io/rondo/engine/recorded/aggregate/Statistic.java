@@ -49,17 +49,6 @@ record Statistic(
 
     private static final DataType LONG = DataType.of(Long.class);
 
-    Statistic(
-            Function1<Object, Object> start,
-            Combiner<Object> merge,
-            Codec<Object> states,
-            Optional<DataType> immutableState,
-            Function1<Object, Object> finish,
-            Callable<Object> ofNothing,
-            DataType type) {
-        this(start, merge, states, immutableState, finish, ofNothing, type, Optional.empty());
-    }
-
     Statistic with(ColumnFold fold) {
         return new Statistic(start, merge, states, immutableState, finish, ofNothing, type, Optional.of(fold));
     }
@@ -91,15 +80,39 @@ record Statistic(
         };
     }
 
+    /** One whose states count as mutable, so that its merge may change them. */
+    @SuppressWarnings("unchecked") // a statistic is given only its own states
+    static <S> Statistic ofStates(
+            Function1<Object, ?> start,
+            Combiner<S> merge,
+            Codec<S> states,
+            Function1<? super S, ?> finish,
+            Callable<Object> ofNothing,
+            DataType type) {
+        return new Statistic(
+                (Function1<Object, Object>) start,
+                (Combiner<Object>) merge,
+                (Codec<Object>) states,
+                Optional.empty(),
+                (Function1<Object, Object>) finish,
+                ofNothing,
+                type,
+                Optional.empty());
+    }
+
     /** One whose states are of an immutable class. */
-    static Statistic immutable(
-            Class<?> state,
-            Function1<Object, Object> start,
-            Combiner<Object> merge,
-            Function1<Object, Object> finish,
+    static <S> Statistic immutable(
+            Class<S> state,
+            Function1<Object, ?> start,
+            Combiner<S> merge,
+            Function1<? super S, ?> finish,
             Class<?> result) {
-        DataType type = DataType.of(state);
-        return new Statistic(start, merge, Codecs.value(type), Optional.of(type), finish, NULL, DataType.of(result));
+        return ofStates(start, merge, Codecs.value(state), finish, NULL, DataType.of(result))
+                .immutableAs(DataType.of(state));
+    }
+
+    private Statistic immutableAs(DataType state) {
+        return new Statistic(start, merge, states, Optional.of(state), finish, ofNothing, type, inPlace);
     }
 
     /** Merges two states, each of which may be null and may be changed. */
@@ -127,15 +140,9 @@ record Statistic(
     record Count(long values) {}
 
     static Statistic count() {
-        DataType state = DataType.of(Count.class);
-        return new Statistic(
-                any -> new Count(1),
-                (left, right) -> new Count(((Count) left).values + ((Count) right).values),
-                Codecs.value(state),
-                Optional.of(state),
-                count -> ((Count) count).values,
-                ZERO,
-                LONG);
+        Combiner<Count> sum = (left, right) -> new Count(left.values + right.values);
+        return ofStates(any -> new Count(1), sum, Codecs.value(Count.class), Count::values, ZERO, LONG)
+                .immutableAs(DataType.of(Count.class));
     }
 
     private static Statistic min(DataType type) {
@@ -198,25 +205,20 @@ record Statistic(
     private static Statistic ofValues(
             DataType state, Combiner<Object> merge, Function1<Object, Object> finish, DataType type) {
         if (!Copies.needed(state)) {
-            return new Statistic(SAME, merge, Codecs.value(state), Optional.of(state), finish, NULL, type);
+            return ofStates(SAME, merge, Codecs.value(state), finish, NULL, type)
+                    .immutableAs(state);
         }
         UnaryOperator<Object> copy = Copies.of(state);
         Combiner<Object> owning = (left, right) -> {
             Object merged = merge.combine(left, right);
             return merged == left || merged == right ? merged : copy.apply(merged);
         };
-        return new Statistic(copy::apply, owning, Codecs.value(state), Optional.empty(), finish, NULL, type);
+        return ofStates(copy::apply, owning, Codecs.value(state), finish, NULL, type);
     }
 
     private static Statistic approximateDistinct(Codec<Object> values) {
-        return new Statistic(
-                one -> DistinctCount.of(values.encode(one)),
-                (left, right) -> ((DistinctCount) left).merge((DistinctCount) right),
-                new FunctionCodec<>(
-                        "hashes", false, (state, out) -> ((DistinctCount) state).write(out), DistinctCount::read),
-                Optional.empty(),
-                state -> ((DistinctCount) state).estimate(),
-                ZERO,
-                LONG);
+        Codec<DistinctCount> states = new FunctionCodec<>("hashes", false, DistinctCount::write, DistinctCount::read);
+        Function1<Object, ?> start = one -> DistinctCount.of(values.encode(one));
+        return ofStates(start, DistinctCount::merge, states, DistinctCount::estimate, ZERO, LONG);
     }
 }

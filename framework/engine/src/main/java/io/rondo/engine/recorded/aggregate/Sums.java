@@ -46,36 +46,21 @@ final class Sums {
     static Statistic of(Class<?> type) {
         if (type == Integer.class) {
             return Statistic.immutable(
-                            Long.class,
-                            one -> ((Integer) one).longValue(),
-                            (left, right) -> Math.addExact((Long) left, (Long) right),
-                            sum -> toInt((Long) sum),
-                            type)
+                            Long.class, one -> ((Integer) one).longValue(), Math::addExact, Sums::toInt, type)
                     .with(ColumnFold.of(type, (states, at, number) -> states[at] = Math.addExact(states[at], number)));
         } else if (type == Long.class) {
-            return Statistic.immutable(
-                            Wide.class,
-                            one -> Wide.of((Long) one),
-                            (left, right) -> ((Wide) left).plus((Wide) right),
-                            sum -> toLong((Wide) sum),
-                            type)
+            return Statistic.immutable(Wide.class, one -> Wide.of((Long) one), Wide::plus, Sums::toLong, type)
                     .with(ColumnFold.of(type, Wide::add));
         } else if (type == Float.class) {
             return Statistic.immutable(
-                    Double.class,
-                    one -> ((Float) one).doubleValue(),
-                    (left, right) -> (Double) left + (Double) right,
-                    sum -> ((Double) sum).floatValue(),
-                    type);
+                    Double.class, one -> ((Float) one).doubleValue(), Double::sum, Double::floatValue, type);
         } else if (type == Double.class) {
-            return Statistic.immutable(type, SAME, (left, right) -> (Double) left + (Double) right, SAME, type)
+            return Statistic.immutable(Double.class, SAME, Double::sum, SAME, type)
                     .with(ColumnFold.of(type, Sums::addDouble));
         } else if (type == BigInteger.class) {
-            return Statistic.immutable(
-                    type, SAME, (left, right) -> ((BigInteger) left).add((BigInteger) right), SAME, type);
+            return Statistic.immutable(BigInteger.class, SAME, BigInteger::add, SAME, type);
         } else if (type == BigDecimal.class) {
-            return Statistic.immutable(
-                    type, SAME, (left, right) -> ((BigDecimal) left).add((BigDecimal) right), SAME, type);
+            return Statistic.immutable(BigDecimal.class, SAME, BigDecimal::add, SAME, type);
         }
         throw new IllegalPlan(
                 "sum cannot add values of " + type.getName() + ". Let its function return a long or a double.");
