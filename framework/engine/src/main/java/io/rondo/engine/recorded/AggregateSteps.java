@@ -111,7 +111,6 @@ record AggregateSteps(
         Flow keyless = input.mapKeys(
                 VERB,
                 new StepTypes(() -> VOID, input.types().values(), false),
-                null,
                 new Form.KeyBy(value -> null),
                 (key, value, out) -> out.emit(null, value));
         Statistics statistics = statistics(input);
@@ -161,16 +160,10 @@ record AggregateSteps(
         return flow.mapKeys(
                         VERB,
                         Flow.INTERNAL,
-                        null,
                         new Form.PairAsKey(),
                         (key, value, out) -> out.emit(new Pair(key, value), 0L))
                 .gather(VERB, format, Flow.INTERNAL)
-                .mapKeys(
-                        VERB,
-                        flow.types(),
-                        null,
-                        new Form.KeyAsPair(),
-                        (pair, zero, out) -> Pair.unpack(null, pair, out));
+                .mapKeys(VERB, flow.types(), new Form.KeyAsPair(), (pair, zero, out) -> Pair.unpack(null, pair, out));
     }
 
     /** Passes on the result of the only group, or else gives the result of no values. */

@@ -16,7 +16,6 @@ import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Action.Code;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
-import io.rondo.engine.recorded.graph.Step;
 import io.rondo.engine.recorded.graph.StepTypes;
 import java.lang.reflect.Modifier;
 import java.time.OffsetDateTime;
@@ -56,16 +55,11 @@ record AsofSteps(String verb, boolean outer, Side left, Side right, Function2<Ob
         Codec<Object> values =
                 Pair.codec(Codecs.value(left.records.valueType()), Codecs.value(right.records.valueType()));
         ShuffleFormat format = ShuffleFormat.hashed(keys, values, 0).receivedAs(moments);
-        List<Integer> sides =
-                List.of(sent(left, true).step().id(), sent(right, false).step().id());
-        PlanRecorder plan = left.records.plan();
-        Step both = plan.add(verb, List.of(), sides, new Action.Union(), Flow.INTERNAL);
+        Flow both = Flow.of(verb, List.of(sent(left, true), sent(right, false)), new Action.Union(), Flow.INTERNAL);
         Form form = new Form.Asof(rank(left), rank(right), outer, key -> ((Moment<?, ?>) key).key, this::ties, result);
         Action gather = new Action.Gather(format, Optional.of(() -> new Matching(this)), Code.KEEPS_KEYS, form);
         StepTypes types = left.records.types().withValues(() -> ResultTypes.of(result, verb));
-        return new Flow(plan, both, Flow.Keys.SCATTERED)
-                .then(verb, gather, types, result)
-                .with(Flow.Keys.ADJACENT);
+        return both.then(verb, gather, types, result).with(Flow.Keys.ADJACENT);
     }
 
     private Form.Rank rank(Side side) {

@@ -1,8 +1,8 @@
 package io.rondo.engine.recorded;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Collection;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 
 /** Limits a task's counters. The master keeps them for each task, and writes them to its journal and snapshots. */
@@ -30,33 +30,28 @@ public final class CounterLimits {
 
     /** Whether a task may have counters with these names, among them the engine's. */
     public static boolean allow(Collection<String> names) {
-        List<String> engines =
-                names.stream().filter(name -> !CounterNames.isProgram(name)).toList();
+        List<String> engines = ofEngine(names);
         return engines.size() <= MAX_OF_ENGINE && engines.stream().allMatch(CounterLimits::isShort) && fit(names);
     }
 
     /** How many more counters of the engine a task with these may have. */
     public static long roomOfEngine(Collection<String> names) {
-        return Math.max(
-                0,
-                MAX_OF_ENGINE
-                        - names.stream()
-                                .filter(name -> !CounterNames.isProgram(name))
-                                .count());
+        return Math.max(0, MAX_OF_ENGINE - ofEngine(names).size());
+    }
+
+    private static List<String> ofEngine(Collection<String> names) {
+        return names.stream().filter(name -> !CounterNames.isProgram(name)).toList();
     }
 
     /** Whether the program's counters are at most {@link #MAX_FOREIGN}, and their names short enough on average. */
     private static boolean fit(Collection<String> names) {
-        int[] lengths = names.stream()
+        IntSummaryStatistics lengths = names.stream()
                 .filter(CounterNames::isProgram)
                 .mapToInt(CounterLimits::bytes)
-                .toArray();
-        return lengths.length <= MAX_FOREIGN
-                && Arrays.stream(lengths).allMatch(length -> length <= MAX_FOREIGN_NAME)
-                && Arrays.stream(lengths)
-                                .mapToLong(length -> length + BESIDE_NAME)
-                                .sum()
-                        <= MAX_BYTES;
+                .summaryStatistics();
+        return lengths.getCount() <= MAX_FOREIGN
+                && lengths.getMax() <= MAX_FOREIGN_NAME
+                && lengths.getSum() + lengths.getCount() * BESIDE_NAME <= MAX_BYTES;
     }
 
     /** Throws an IllegalStateException if the counters that an integration brings do not fit. */

@@ -45,6 +45,13 @@ record Flow(PlanRecorder plan, Step step, Keys keys, boolean sorted, List<Call> 
         this(plan, step, keys, false, List.of());
     }
 
+    /** Adds a step that takes the records of several. */
+    static Flow of(String verb, List<Flow> inputs, Action action, StepTypes types, Object... functions) {
+        PlanRecorder plan = inputs.get(0).plan;
+        List<Integer> ids = inputs.stream().map(input -> input.step.id()).toList();
+        return new Flow(plan, plan.add(verb, List.of(), ids, action, types, functions), Keys.SCATTERED);
+    }
+
     StepTypes types() {
         return step.types();
     }
@@ -98,9 +105,9 @@ record Flow(PlanRecorder plan, Step step, Keys keys, boolean sorted, List<Call> 
                 .with(keys);
     }
 
-    /** Adds a mapper that emits other keys. */
-    Flow mapKeys(String verb, StepTypes types, Object function, Mapper<Object, Object, Object, Object> mapper) {
-        return mapKeys(verb, types, function, Form.OPAQUE, mapper);
+    /** Adds a mapper that emits other keys, and calls no function of the user. */
+    Flow mapKeys(String verb, StepTypes types, Form form, Mapper<Object, Object, Object, Object> mapper) {
+        return mapKeys(verb, types, null, form, mapper);
     }
 
     Flow mapKeys(

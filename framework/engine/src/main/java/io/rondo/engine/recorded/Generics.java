@@ -6,9 +6,11 @@ import io.rondo.engine.recorded.graph.StepTypes;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Finds the type arguments that a class gives to a generic interface, also through supertypes. For the engine. */
 public final class Generics {
@@ -17,19 +19,17 @@ public final class Generics {
     /** @throws IllegalPlan if the class does not name all of them */
     public static DataType[] arguments(Class<?> type, Class<?> target) {
         try {
-            Map<TypeVariable<?>, DataType> bound = new HashMap<>();
-            if (bind(type, target, bound)) {
-                TypeVariable<?>[] variables = target.getTypeParameters();
-                DataType[] arguments = new DataType[variables.length];
-                for (int i = 0; i < arguments.length; i++) {
-                    arguments[i] = DataType.of(variables[i], bound);
-                }
-                return arguments;
-            }
+            Map<TypeVariable<?>, DataType> bound = bindings(type, target);
+            return Arrays.stream(target.getTypeParameters())
+                    .map(variable -> DataType.of(variable, bound))
+                    .toArray(DataType[]::new);
         } catch (IllegalPlan unknown) {
-            throw unnamed(type, unknown);
+            throw new IllegalPlan(
+                    "The types of " + type.getName()
+                            + " cannot be read from its generics. Write it as a class that names them all, or use the method"
+                            + " that takes the types.",
+                    unknown);
         }
-        throw unnamed(type, null);
     }
 
     /**
@@ -51,36 +51,24 @@ public final class Generics {
         return new StepTypes(() -> types.get()[2], () -> types.get()[3], false);
     }
 
-    private static IllegalPlan unnamed(Class<?> type, Exception cause) {
-        return new IllegalPlan(
-                "The types of " + type.getName()
-                        + " cannot be read from its generics. Write it as a class that names them all, or use the method"
-                        + " that takes the types.",
-                cause);
+    /** The type arguments on the way from a class up to the target. */
+    private static Map<TypeVariable<?>, DataType> bindings(Class<?> type, Class<?> target) {
+        Map<TypeVariable<?>, DataType> bound = new HashMap<>();
+        for (Class<?> level = type; level != target && target.isAssignableFrom(level); ) {
+            Type parent = Stream.concat(
+                            Stream.of(level.getGenericInterfaces()), Stream.ofNullable(level.getGenericSuperclass()))
+                    .filter(each -> target.isAssignableFrom(raw(each)))
+                    .findFirst()
+                    .orElseThrow();
+            level = raw(parent);
+            if (parent instanceof ParameterizedType) {
+                bound.putAll(DataType.of(parent, bound).bindings());
+            }
+        }
+        return bound;
     }
 
-    /**
-     * Collects the type arguments on the way from the type up to the target. False if the type does not extend it.
-     */
-    private static boolean bind(Type type, Class<?> target, Map<TypeVariable<?>, DataType> bound) {
-        Class<?> raw = type instanceof ParameterizedType generic ? (Class<?>) generic.getRawType() : (Class<?>) type;
-        if (!target.isAssignableFrom(raw)) {
-            return false;
-        }
-        if (type instanceof ParameterizedType generic) {
-            TypeVariable<?>[] variables = raw.getTypeParameters();
-            for (int i = 0; i < variables.length; i++) {
-                bound.put(variables[i], DataType.of(generic.getActualTypeArguments()[i], bound));
-            }
-        }
-        if (raw == target) {
-            return true;
-        }
-        for (Type parent : raw.getGenericInterfaces()) {
-            if (bind(parent, target, bound)) {
-                return true;
-            }
-        }
-        return raw.getGenericSuperclass() != null && bind(raw.getGenericSuperclass(), target, bound);
+    private static Class<?> raw(Type type) {
+        return (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
     }
 }

@@ -2,8 +2,11 @@ package io.rondo.engine.recorded;
 
 import io.rondo.api.Combiner;
 import io.rondo.api.Dataset;
+import io.rondo.api.Emitter;
 import io.rondo.api.Function1;
+import io.rondo.api.Mapper;
 import io.rondo.api.Reducer;
+import io.rondo.api.TaskContext;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
@@ -17,6 +20,7 @@ import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.StepTypes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -267,5 +271,24 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
                         grouping,
                         order.form(),
                         (key, value, out) -> out.emit(order.compose(key, value), value));
+    }
+
+    /** Runs a reducer without a shuffle, where each key is known to have one value. */
+    private record SingleValueReducer(Reducer<Object, Object, Object, Object> reducer)
+            implements Mapper<Object, Object, Object, Object> {
+        @Override
+        public void setup(TaskContext context) throws Exception {
+            reducer.setup(context);
+        }
+
+        @Override
+        public void map(Object key, Object value, Emitter<Object, Object> out) throws Exception {
+            reducer.reduce(key, Collections.singletonList(value), out);
+        }
+
+        @Override
+        public void cleanup(Emitter<Object, Object> out) throws Exception {
+            reducer.cleanup(out);
+        }
     }
 }

@@ -20,12 +20,12 @@ final class JoinSteps {
                 common("union", "keys", left.types().keys(), right.types().keys()),
                 common("union", "values", left.types().values(), right.types().values()),
                 left.types().positions() || right.types().positions());
-        return both("union", left, right, new Action.Union(), types, null);
+        return Flow.of("union", List.of(left, right), new Action.Union(), types);
     }
 
     static Flow joined(String verb, JoinType type, Flow left, Flow right, Function2<?, ?, ?> result) {
         Action join = action(verb, type, left, right, result);
-        return both(verb, left, right, join, MapSteps.resultsOf(left, verb, result), result);
+        return Flow.of(verb, List.of(left, right), join, MapSteps.resultsOf(left, verb, result), result);
     }
 
     /** A join that chooses among the left records. Of the others, only the keys travel. */
@@ -36,7 +36,7 @@ final class JoinSteps {
                 null,
                 new Form.MapValue(value -> null),
                 (key, value, out) -> out.emit(key, null));
-        return both(verb, left, keys, action(verb, type, left, keys, (kept, none) -> kept), left.types(), null);
+        return Flow.of(verb, List.of(left, keys), action(verb, type, left, keys, (kept, none) -> kept), left.types());
     }
 
     /** The type that two datasets share. Refuses them if both types are known and differ. */
@@ -65,11 +65,5 @@ final class JoinSteps {
                 right.valueType(),
                 (Function2<Object, Object, Object>) result,
                 false);
-    }
-
-    private static Flow both(String verb, Flow left, Flow right, Action action, StepTypes types, Object function) {
-        List<Integer> inputs = List.of(left.step().id(), right.step().id());
-        return new Flow(
-                left.plan(), left.plan().add(verb, List.of(), inputs, action, types, function), Flow.Keys.SCATTERED);
     }
 }

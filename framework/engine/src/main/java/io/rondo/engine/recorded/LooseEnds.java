@@ -1,33 +1,30 @@
 package io.rondo.engine.recorded;
 
 import io.rondo.api.IllegalPlan;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** The datasets, groups and lookups that no step has taken so far. */
 final class LooseEnds {
-    private final Map<Object, String> verbs = new LinkedHashMap<>();
+    /** @param origin its stack shows where the program has made the result */
+    private record End(String verb, Throwable origin) {}
 
-    /** Their stacks show where the program has made them. */
-    private final Map<Object, Throwable> origins = new HashMap<>();
+    private final Map<Object, End> ends = new LinkedHashMap<>();
 
     void add(Object result, String verb) {
-        verbs.put(result, verb);
-        origins.put(result, new Throwable());
+        ends.put(result, new End(verb, new Throwable()));
     }
 
     void remove(Object result) {
-        verbs.remove(result);
-        origins.remove(result);
+        ends.remove(result);
     }
 
     /** Refuses a step whose result is not used, such as a choice on a line of its own. */
     void refuse() {
-        if (!verbs.isEmpty()) {
-            Object first = verbs.keySet().iterator().next();
-            IllegalPlan refusal = new IllegalPlan(message(verbs.get(first)));
-            refusal.setStackTrace(origins.get(first).getStackTrace());
+        if (!ends.isEmpty()) {
+            End first = ends.values().iterator().next();
+            IllegalPlan refusal = new IllegalPlan(message(first.verb));
+            refusal.setStackTrace(first.origin.getStackTrace());
             throw refusal;
         }
     }

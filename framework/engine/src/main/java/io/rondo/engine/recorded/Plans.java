@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns programs into plans. */
@@ -61,11 +62,9 @@ public final class Plans {
         if (!unread.isEmpty()) {
             throw new IllegalPlan("The program " + plan.name() + " does not use its argument " + unread.get(0)
                     + (unread.size() > 1 ? " and " + (unread.size() - 1) + " more" : "") + ", and would write to "
-                    + String.join(
-                            ", ",
-                            plan.outputs().stream()
-                                    .map(output -> output.destination().name())
-                                    .toList())
+                    + plan.outputs().stream()
+                            .map(output -> output.destination().name())
+                            .collect(Collectors.joining(", "))
                     + ". Put wildcards in quotes, and commas between several inputs. If tasks need the argument,"
                     + " read it in define.");
         }

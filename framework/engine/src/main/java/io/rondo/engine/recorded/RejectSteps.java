@@ -201,12 +201,7 @@ final class RejectSteps {
     }
 
     private Flow tallied(List<Flow> taps, RejectLimit limit) {
-        Flow all = taps.get(0);
-        if (taps.size() > 1) {
-            List<Integer> ids = taps.stream().map(tap -> tap.step().id()).toList();
-            all = new Flow(
-                    plan, plan.add(VERB, List.of(), ids, new Action.Union(), Flow.INTERNAL), Flow.Keys.SCATTERED);
-        }
+        Flow all = taps.size() == 1 ? taps.get(0) : Flow.of(VERB, taps, new Action.Union(), Flow.INTERNAL);
         ShuffleFormat format = ShuffleFormat.hashed(RejectCodecs.places(), RejectCodecs.entries(), 1);
         return all.gather(VERB, format, Flow.INTERNAL)
                 .then(

@@ -1,5 +1,6 @@
 package io.rondo.engine.recorded;
 
+import io.rondo.api.Emitter;
 import io.rondo.api.Function2;
 import io.rondo.api.codec.Descending;
 import io.rondo.engine.data.codec.Codec;
@@ -47,17 +48,11 @@ final class WholeDatasetSteps {
         }
         ShuffleFormat format =
                 ShuffleFormat.folded(keys, Codecs.value(DataType.of(Long.class)), (left, right) -> left, partitions);
-        return flow.mapKeys(
-                        "distinct",
-                        Flow.INTERNAL,
-                        null,
-                        new Form.ValueAsKey(),
-                        (key, value, out) -> out.emit(value, 0L))
+        return flow.mapKeys("distinct", Flow.INTERNAL, new Form.ValueAsKey(), (key, value, out) -> out.emit(value, 0L))
                 .gather("distinct", format, Flow.INTERNAL)
                 .mapKeys(
                         "distinct",
                         StepTypes.of(VOID, flow.valueType()),
-                        null,
                         new Form.KeyAsValue(),
                         (value, zero, out) -> out.emit(null, value));
     }
@@ -73,12 +68,16 @@ final class WholeDatasetSteps {
                 Codecs.value(DataType.of(byte[].class)),
                 (left, right) -> Arrays.compareUnsigned((byte[]) left, (byte[]) right) <= 0 ? left : right,
                 partitions);
-        return flow.mapKeys("distinct", Flow.INTERNAL, null, (key, value, out) -> out.emit(value, values.encode(value)))
+        return flow.mapKeys(
+                        "distinct",
+                        Flow.INTERNAL,
+                        Form.OPAQUE,
+                        (key, value, out) -> out.emit(value, values.encode(value)))
                 .gather("distinct", format, Flow.INTERNAL)
                 .mapKeys(
                         "distinct",
                         StepTypes.of(VOID, flow.valueType()),
-                        null,
+                        Form.OPAQUE,
                         (key, encoded, out) -> out.emit(null, values.decode((byte[]) encoded)));
     }
 
@@ -101,7 +100,7 @@ final class WholeDatasetSteps {
                                 new Form.Rank(order.function(), order.type().type())),
                         (key, value, out) -> out.emit(rank.apply(key, value), new Pair(key, value)))
                 .gather(verb, format, Flow.INTERNAL)
-                .mapKeys(verb, flow.types(), null, new Form.Unpair(), Pair::unpack)
+                .mapKeys(verb, flow.types(), new Form.Unpair(), Pair::unpack)
                 .withSorted(true);
     }
 
@@ -114,7 +113,7 @@ final class WholeDatasetSteps {
                 new DataType(order.descending() ? UntiedDescending.class : Untied.class, List.of(order.type()));
         ShuffleFormat format =
                 ShuffleFormat.inOrder(Codecs.sortKey(untied), flow.types().pairs(), 0);
-        return flow.mapKeys(sort.verb(), Flow.INTERNAL, order.function(), (key, value, out) -> {
+        return flow.mapKeys(sort.verb(), Flow.INTERNAL, order.function(), Form.OPAQUE, (key, value, out) -> {
                     Object rank = order.rank().apply(key, value);
                     byte[] record = shortened(valueFirst.encode(new Pair(value, key)));
                     out.emit(
@@ -122,7 +121,7 @@ final class WholeDatasetSteps {
                             new Pair(key, value));
                 })
                 .gather(sort.verb(), format, Flow.INTERNAL)
-                .mapKeys(sort.verb(), flow.types(), null, Pair::unpack)
+                .mapKeys(sort.verb(), flow.types(), Form.OPAQUE, Pair::unpack)
                 .withSorted(true);
     }
 
@@ -148,8 +147,8 @@ final class WholeDatasetSteps {
         ShuffleFormat format = ShuffleFormat.folded(Codecs.key(VOID), top.partials(), top::merge, 1);
         return flow.then(verb, select, Flow.INTERNAL, order.function())
                 .gather(verb, format, Flow.INTERNAL)
-                .mapKeys(verb, Flow.INTERNAL, null, top::finish)
-                .mapKeys(verb, flow.types(), null, Pair::unpack)
+                .mapKeys(verb, Flow.INTERNAL, Form.OPAQUE, top::finish)
+                .mapKeys(verb, flow.types(), Form.OPAQUE, Pair::unpack)
                 .withSorted(true);
     }
 
@@ -189,5 +188,39 @@ final class WholeDatasetSteps {
                 .gather(verb, format, Flow.INTERNAL)
                 .then(verb, new Action.Each(() -> Limit.unpacking(count), Code.CHANGES_KEYS), flow.types())
                 .withSorted(flow.sorted());
+    }
+
+    /** Passes on the first records of a task, and drops the others. */
+    private static final class Limit extends MapperOfTask {
+        private final boolean packs;
+        private long remaining;
+
+        private Limit(long count, boolean packs) {
+            this.remaining = count;
+            this.packs = packs;
+        }
+
+        /** Emits each record as a {@link Pair} under the task's number. */
+        static Limit packing(long count) {
+            return new Limit(count, true);
+        }
+
+        /** Takes such pairs, and emits their records. */
+        static Limit unpacking(long count) {
+            return new Limit(count, false);
+        }
+
+        @Override
+        public void map(Object key, Object value, Emitter<Object, Object> out) {
+            if (remaining == 0) {
+                return;
+            }
+            remaining--;
+            if (packs) {
+                out.emit(task, new Pair(key, value));
+            } else {
+                Pair.unpack(key, value, out);
+            }
+        }
     }
 }

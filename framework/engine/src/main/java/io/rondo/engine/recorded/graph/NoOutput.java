@@ -8,14 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** A sink with nothing to commit, for a job that leaves nothing behind: each job ends with a decision on its outputs. */
-public final class NoOutput<K, V> implements Sink<K, V> {
-    private final BiConsumer<K, V> records;
-
-    /** @param records gets each record at once, on its task's thread */
-    public NoOutput(BiConsumer<K, V> records) {
-        this.records = records;
-    }
+/**
+ * A sink with nothing to commit, for a job that leaves nothing behind: each job ends with a decision on its outputs.
+ *
+ * @param records gets each record at once, on its task's thread
+ */
+public record NoOutput<K, V>(BiConsumer<K, V> records) implements Sink<K, V> {
 
     @Override
     public String name() {

@@ -1,5 +1,6 @@
 package io.rondo.engine.recorded.pipe;
 
+import io.rondo.engine.data.disk.Interrupts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -113,9 +114,7 @@ public final class Watchdog {
             interrupted = true;
             return false;
         } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+            Interrupts.restore(interrupted);
         }
     }
 }
