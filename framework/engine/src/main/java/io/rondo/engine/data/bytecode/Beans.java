@@ -21,12 +21,7 @@ import java.util.regex.Pattern;
  * set, by methods or directly. They have the order of the fields, those of a superclass first.
  */
 public final class Beans {
-    private static final ClassValue<List<Component>> PROPERTIES = new ClassValue<>() {
-        @Override
-        protected List<Component> computeValue(Class<?> type) {
-            return new Beans(type).find();
-        }
-    };
+    private static final ClassValue<List<Component>> PROPERTIES = new ByClass<>(type -> new Beans(type).find());
 
     private final Class<?> type;
 

@@ -39,17 +39,14 @@ import org.objectweb.asm.tree.MethodNode;
  * methods the file names in vain or which are abstract, so that nothing is concluded from them.
  */
 public final class ClassFile {
-    private static final ClassValue<Optional<ClassFile>> FILES = new ClassValue<>() {
-        @Override
-        protected Optional<ClassFile> computeValue(Class<?> type) {
-            try {
-                byte[] bytes = bytesOf(type);
-                return bytes == null ? Optional.empty() : Optional.of(parse(bytes));
-            } catch (IOException | URISyntaxException | RuntimeException unreadableOrTooNew) {
-                return Optional.empty();
-            }
+    private static final ClassValue<Optional<ClassFile>> FILES = new ByClass<>(type -> {
+        try {
+            byte[] bytes = bytesOf(type);
+            return bytes == null ? Optional.empty() : Optional.of(parse(bytes));
+        } catch (IOException | URISyntaxException | RuntimeException unreadableOrTooNew) {
+            return Optional.empty();
         }
-    };
+    });
 
     private final ClassReader reader;
     private final Map<String, MethodNode> decoded = new HashMap<>();

@@ -2,13 +2,14 @@ package io.rondo.engine.data.bytecode;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodHandles.Lookup;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Gets the right to define classes that may use the private constructor and fields of a user's record. */
+/** Defines classes that may use the private constructor and fields of a user's record. */
 public final class Nestmates {
     private static final String LOOKUP = "()Ljava/lang/invoke/MethodHandles$Lookup;";
 
@@ -25,6 +26,27 @@ public final class Nestmates {
                     lookup.hasFullPrivilegeAccess() ? lookup : MethodHandles.privateLookupIn(record, within(lookup)));
         } catch (ReflectiveOperationException | SecurityException closed) {
             return Optional.empty();
+        }
+    }
+
+    /** Defines a hidden class with the rights of the lookup's class. */
+    public static Class<?> define(Lookup host, byte[] code) {
+        try {
+            return host.defineHiddenClass(code, true, Lookup.ClassOption.NESTMATE)
+                    .lookupClass();
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("no class can be defined beside " + host.lookupClass(), e);
+        }
+    }
+
+    /** An object of a class that the engine has defined. */
+    public static Object instanceOf(Class<?> type) {
+        try {
+            Constructor<?> constructor = type.getDeclaredConstructor();
+            constructor.setAccessible(true);
+            return constructor.newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(type + " has no instances", e);
         }
     }
 

@@ -4,10 +4,8 @@ import static io.rondo.engine.data.bytecode.RecordMethods.isOf;
 import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.ARETURN;
 import static org.objectweb.asm.Opcodes.DUP;
-import static org.objectweb.asm.Opcodes.GETFIELD;
 import static org.objectweb.asm.Opcodes.GETSTATIC;
 import static org.objectweb.asm.Opcodes.ILOAD;
-import static org.objectweb.asm.Opcodes.IRETURN;
 import static org.objectweb.asm.Opcodes.LDC;
 import static org.objectweb.asm.Opcodes.NEW;
 import static org.objectweb.asm.Opcodes.PUTFIELD;
@@ -39,16 +37,13 @@ final class PlainBeans {
     private static final Pattern INITIAL_VALUE = Pattern.compile("java/util/\\w+(List|Set|Map)\\.<init>\\(\\)V"
             + "|java/lang/(Boolean|Character|Byte|Short|Integer|Long|Float|Double)\\.valueOf\\(.\\).*");
 
-    private static final ClassValue<Boolean> PLAIN = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            try {
-                return Beans.mayBeOne(type) && examine(type);
-            } catch (RuntimeException | LinkageError noBeanOrUnreadable) {
-                return false;
-            }
+    private static final ClassValue<Boolean> PLAIN = new ByClass<>(type -> {
+        try {
+            return Beans.mayBeOne(type) && examine(type);
+        } catch (RuntimeException | LinkageError noBeanOrUnreadable) {
+            return false;
         }
-    };
+    });
 
     private PlainBeans() {}
 
@@ -97,14 +92,8 @@ final class PlainBeans {
     }
 
     private static boolean onlyReturns(Component property) {
-        if (property.reader() instanceof Field) {
-            return true;
-        }
-        AbstractInsnNode[] code = code(ClassFile.methodOf((Method) property.reader()));
-        return code.length == 3
-                && isOf(code[0], ALOAD, 0)
-                && accesses(code[1], GETFIELD, property)
-                && code[2].getOpcode() == Type.getType(property.type()).getOpcode(IRETURN);
+        return !(property.reader() instanceof Method getter)
+                || PlainRecords.onlyReturns(ClassFile.methodOf(getter).orElseThrow(), property.name(), property.type());
     }
 
     /** It may end with {@code return this}. */

@@ -4,13 +4,13 @@ import static io.rondo.engine.data.bytecode.RecordMethods.accesses;
 import static io.rondo.engine.data.bytecode.RecordMethods.isOf;
 
 import java.lang.reflect.RecordComponent;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -20,17 +20,13 @@ import org.objectweb.asm.tree.MethodNode;
  * them, may still be its own.
  */
 public final class PlainRecords {
-    private static final ClassValue<Boolean> PLAIN = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            try {
-                Optional<ClassFile> file = type.isRecord() ? ClassFile.of(type) : Optional.empty();
-                return file.isPresent() && isPlain(file.get(), type.getRecordComponents());
-            } catch (RuntimeException | LinkageError unreadable) {
-                return false;
-            }
+    private static final ClassValue<Boolean> PLAIN = new ByClass<>(type -> {
+        try {
+            return hasPlainAccessors(type) && onlyStores(type);
+        } catch (RuntimeException | LinkageError unreadable) {
+            return false;
         }
-    };
+    });
 
     private PlainRecords() {}
 
@@ -56,43 +52,37 @@ public final class PlainRecords {
     /** Whether this is a record whose accessors only return their fields, whatever its constructor does. */
     public static boolean hasPlainAccessors(Class<?> type) {
         Optional<ClassFile> file = type.isRecord() ? ClassFile.of(type) : Optional.empty();
-        return file.isPresent()
-                && Arrays.stream(type.getRecordComponents())
-                        .allMatch(component -> onlyReturns(
-                                file.get()
-                                        .method(component.getName(), Type.getMethodDescriptor(component.getAccessor())),
-                                component));
+        if (file.isEmpty()) {
+            return false;
+        }
+        RecordComponent[] components = type.getRecordComponents();
+        MethodNode[] accessors = file.get()
+                .methods(Arrays.stream(components)
+                        .map(each -> each.getName().concat(Type.getMethodDescriptor(each.getAccessor())))
+                        .toList());
+        return IntStream.range(0, components.length)
+                .allMatch(i -> onlyReturns(accessors[i], components[i].getName(), components[i].getType()));
     }
 
-    private static boolean isPlain(ClassFile file, RecordComponent[] components) {
-        Type[] types = new Type[components.length];
-        List<String> wanted = new ArrayList<>();
-        for (int i = 0; i < types.length; i++) {
-            types[i] = Type.getType(components[i].getType());
-            wanted.add(components[i].getName().concat(Type.getMethodDescriptor(types[i])));
-        }
-        wanted.add("<init>".concat(Type.getMethodDescriptor(Type.VOID_TYPE, types)));
-        MethodNode[] methods = file.methods(wanted);
-        for (int i = 0; i < types.length; i++) {
-            if (!onlyReturns(methods[i], components[i])) {
-                return false;
-            }
-        }
-        return onlyStores(methods[types.length], components, types);
-    }
-
-    /** {@code return this.component;} */
-    private static boolean onlyReturns(MethodNode accessor, RecordComponent component) {
-        AbstractInsnNode[] code = accessor.instructions.toArray();
+    /** {@code return this.field;} */
+    static boolean onlyReturns(MethodNode getter, String field, Class<?> type) {
+        AbstractInsnNode[] code = getter.instructions.toArray();
         return code.length == 3
                 && isOf(code[0], Opcodes.ALOAD, 0)
-                && accesses(code[1], Opcodes.GETFIELD, component.getName())
-                && code[2].getOpcode() == Type.getType(component.getType()).getOpcode(Opcodes.IRETURN);
+                && accesses(code[1], Opcodes.GETFIELD, field)
+                && ((FieldInsnNode) code[1]).desc.equals(Type.getDescriptor(type))
+                && code[2].getOpcode() == Type.getType(type).getOpcode(Opcodes.IRETURN);
     }
 
     /** {@code super();}, and then {@code this.component = component;} for each in its order. */
-    private static boolean onlyStores(MethodNode constructor, RecordComponent[] components, Type[] types) {
-        AbstractInsnNode[] code = constructor.instructions.toArray();
+    private static boolean onlyStores(Class<?> record) {
+        RecordComponent[] components = record.getRecordComponents();
+        String descriptor = RecordMethods.canonicalDescriptor(record);
+        Type[] types = Type.getArgumentTypes(descriptor);
+        AbstractInsnNode[] code = ClassFile.methodOf(record, "<init>", descriptor)
+                .orElseThrow()
+                .instructions
+                .toArray();
         boolean plain = code.length == 3 * components.length + 3
                 && isOf(code[0], Opcodes.ALOAD, 0)
                 && code[1] instanceof MethodInsnNode call

@@ -1,35 +1,17 @@
 package io.rondo.engine.data.bytecode;
 
-import static org.objectweb.asm.Opcodes.AALOAD;
-import static org.objectweb.asm.Opcodes.ACC_FINAL;
-import static org.objectweb.asm.Opcodes.ACC_PROTECTED;
-import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
-import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
-import static org.objectweb.asm.Opcodes.ALOAD;
-import static org.objectweb.asm.Opcodes.ARETURN;
-import static org.objectweb.asm.Opcodes.CHECKCAST;
-import static org.objectweb.asm.Opcodes.DUP;
-import static org.objectweb.asm.Opcodes.GETFIELD;
-import static org.objectweb.asm.Opcodes.INVOKEINTERFACE;
-import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
-import static org.objectweb.asm.Opcodes.INVOKESTATIC;
-import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
-import static org.objectweb.asm.Opcodes.NEW;
-import static org.objectweb.asm.Opcodes.RETURN;
-import static org.objectweb.asm.Opcodes.SIPUSH;
-import static org.objectweb.asm.Opcodes.V17;
-
 import io.rondo.api.codec.Descending;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.lang.invoke.MethodHandles.Lookup;
-import java.lang.invoke.MethodType;
 import java.lang.reflect.RecordComponent;
 import java.util.Map;
 import java.util.Optional;
 import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.commons.GeneratorAdapter;
+import org.objectweb.asm.commons.Method;
 
 /**
  * Writes the codec of a plain record, as a subclass of one that has the codecs of its components. Each component has a call of its own, which the JIT
@@ -43,28 +25,30 @@ import org.objectweb.asm.Type;
 public final class RecordCode {
     private static final String OUT = Type.getDescriptor(ByteOutput.class);
     private static final String IN = Type.getDescriptor(ByteInput.class);
-    private static final String WRITE = "(Ljava/lang/Object;" + OUT + ")V";
-    private static final String READ = "(" + IN + ")Ljava/lang/Object;";
+    private static final Method CONSTRUCTOR = new Method("<init>", "()V");
+    private static final Method WRITE = new Method("write", "(Ljava/lang/Object;" + OUT + ")V");
+    private static final Method READ = new Method("read", "(" + IN + ")Ljava/lang/Object;");
     private static final Map<Class<?>, String> READERS =
             Map.of(long.class, "readLong", double.class, "readDouble", int.class, "readInt");
 
-    private final String parent;
-    private final String codec;
-    private final String owner;
+    private final Type parent;
+    private final Type codec;
+    private final Type owner;
     private final RecordComponent[] components;
     private final ClassWriter type = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-    private MethodVisitor code;
+    private GeneratorAdapter code;
 
     private RecordCode(Class<?> record, Class<?> parentClass, Class<?> codecInterface) {
-        parent = Type.getInternalName(parentClass);
-        codec = Type.getInternalName(codecInterface);
-        owner = Type.getInternalName(record);
+        parent = Type.getType(parentClass);
+        codec = Type.getType(codecInterface);
+        owner = Type.getType(record);
         components = record.getRecordComponents();
-        type.visit(V17, ACC_PUBLIC | ACC_FINAL | ACC_SYNTHETIC, owner + "$$Parts", null, parent, null);
-        code = type.visitMethod(ACC_PUBLIC, "<init>", "()V", null, null);
-        code.visitVarInsn(ALOAD, 0);
-        code.visitMethodInsn(INVOKESPECIAL, parent, "<init>", "()V", false);
-        end(RETURN);
+        int access = Opcodes.ACC_PUBLIC | Opcodes.ACC_FINAL | Opcodes.ACC_SYNTHETIC;
+        type.visit(Opcodes.V17, access, owner.getInternalName() + "$$Parts", null, parent.getInternalName(), null);
+        begin(CONSTRUCTOR);
+        code.loadThis();
+        code.invokeConstructor(parent, CONSTRUCTOR);
+        end();
         writeWrite();
         writeRead(RecordMethods.canonicalDescriptor(record));
     }
@@ -72,70 +56,46 @@ public final class RecordCode {
     /** Empty if the record is not plain, or is closed to the engine. */
     public static Optional<Class<?>> define(Class<?> record, Class<?> parent, Class<?> codec) {
         Optional<Lookup> nest = PlainRecords.isPlain(record) ? Nestmates.of(record) : Optional.empty();
-        if (nest.isEmpty()) {
-            return Optional.empty();
-        }
-        try {
-            byte[] code = new RecordCode(record, parent, codec).type.toByteArray();
-            return Optional.of(nest.get()
-                    .defineHiddenClass(code, true, Lookup.ClassOption.NESTMATE)
-                    .lookupClass());
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("no class can be defined beside " + record, e);
-        }
+        return nest.map(host -> Nestmates.define(host, new RecordCode(record, parent, codec).type.toByteArray()));
     }
 
     private void writeWrite() {
-        code = type.visitMethod(ACC_PROTECTED, "write", WRITE, null, null);
+        begin(WRITE);
         for (int i = 0; i < components.length; i++) {
-            Class<?> declared = components[i].getType();
-            String descriptor = Type.getDescriptor(declared);
-            if (!isDirect(i)) {
-                loadPart(i);
-            }
-            code.visitVarInsn(ALOAD, 1);
-            code.visitTypeInsn(CHECKCAST, owner);
-            code.visitFieldInsn(GETFIELD, owner, components[i].getName(), descriptor);
-            if (declared.isPrimitive() && !isDirect(i)) {
-                code.visitMethodInsn(
-                        INVOKESTATIC,
-                        boxOf(declared),
-                        "valueOf",
-                        "(" + descriptor + ")L" + boxOf(declared) + ";",
-                        false);
-            }
-            code.visitVarInsn(ALOAD, 2);
+            Type declared = Type.getType(components[i].getType());
             if (isDirect(i)) {
-                code.visitMethodInsn(INVOKESTATIC, parent, "write", "(" + descriptor + OUT + ")V", false);
+                loadComponent(i, declared);
+                code.loadArg(1);
+                code.invokeStatic(parent, new Method("write", "(" + declared + OUT + ")V"));
             } else {
-                code.visitMethodInsn(INVOKEINTERFACE, codec, "write", WRITE, true);
+                loadPart(i);
+                loadComponent(i, declared);
+                code.valueOf(declared);
+                code.loadArg(1);
+                code.invokeInterface(codec, WRITE);
             }
         }
-        end(RETURN);
+        end();
     }
 
     private void writeRead(String constructor) {
-        code = type.visitMethod(ACC_PROTECTED, "read", READ, null, null);
-        code.visitTypeInsn(NEW, owner);
-        code.visitInsn(DUP);
+        begin(READ);
+        code.newInstance(owner);
+        code.dup();
         for (int i = 0; i < components.length; i++) {
-            Class<?> declared = components[i].getType();
-            String descriptor = Type.getDescriptor(declared);
+            Type declared = Type.getType(components[i].getType());
             if (isDirect(i)) {
-                code.visitVarInsn(ALOAD, 1);
-                code.visitMethodInsn(INVOKESTATIC, parent, READERS.get(declared), "(" + IN + ")" + descriptor, false);
-                continue;
-            }
-            loadPart(i);
-            code.visitVarInsn(ALOAD, 1);
-            code.visitMethodInsn(INVOKEINTERFACE, codec, "read", READ, true);
-            code.visitTypeInsn(CHECKCAST, boxOf(declared));
-            if (declared.isPrimitive()) {
-                code.visitMethodInsn(INVOKEVIRTUAL, boxOf(declared), declared + "Value", "()" + descriptor, false);
+                code.loadArg(0);
+                code.invokeStatic(parent, new Method(READERS.get(components[i].getType()), "(" + IN + ")" + declared));
+            } else {
+                loadPart(i);
+                code.loadArg(0);
+                code.invokeInterface(codec, READ);
+                code.unbox(declared); // only a cast, unless it is a primitive
             }
         }
-        code.visitMethodInsn(INVOKESPECIAL, owner, "<init>", constructor, false);
-        end(ARETURN);
+        code.invokeConstructor(owner, new Method("<init>", constructor));
+        end();
     }
 
     /** Whether a component has the same encoding in keys and in values, and needs no box for it. */
@@ -144,20 +104,25 @@ public final class RecordCode {
                 && !components[component].isAnnotationPresent(Descending.class);
     }
 
-    /** The internal name of a primitive's box, or of any other type itself. */
-    private static String boxOf(Class<?> declared) {
-        return Type.getInternalName(MethodType.methodType(declared).wrap().returnType());
+    private void loadComponent(int index, Type declared) {
+        code.loadArg(0);
+        code.checkCast(owner);
+        code.getField(owner, components[index].getName(), declared);
     }
 
     private void loadPart(int index) {
-        code.visitVarInsn(ALOAD, 0);
-        code.visitFieldInsn(GETFIELD, parent, "parts", "[L" + codec + ";");
-        code.visitIntInsn(SIPUSH, index);
-        code.visitInsn(AALOAD);
+        code.loadThis();
+        code.getField(parent, "parts", Type.getType("[" + codec));
+        code.push(index);
+        code.arrayLoad(codec);
     }
 
-    private void end(int instruction) {
-        code.visitInsn(instruction);
-        code.visitMaxs(0, 0);
+    private void begin(Method method) {
+        code = new GeneratorAdapter(Opcodes.ACC_PUBLIC, method, null, null, type);
+    }
+
+    private void end() {
+        code.returnValue();
+        code.endMethod();
     }
 }

@@ -4,20 +4,11 @@ import static org.objectweb.asm.Opcodes.ACC_FINAL;
 import static org.objectweb.asm.Opcodes.ACC_PRIVATE;
 import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
 import static org.objectweb.asm.Opcodes.ACC_RECORD;
-import static org.objectweb.asm.Opcodes.ALOAD;
-import static org.objectweb.asm.Opcodes.ARETURN;
-import static org.objectweb.asm.Opcodes.ATHROW;
-import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.GETFIELD;
 import static org.objectweb.asm.Opcodes.H_GETFIELD;
 import static org.objectweb.asm.Opcodes.H_INVOKESTATIC;
-import static org.objectweb.asm.Opcodes.ILOAD;
-import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
-import static org.objectweb.asm.Opcodes.IRETURN;
-import static org.objectweb.asm.Opcodes.NEW;
 import static org.objectweb.asm.Opcodes.PUTFIELD;
-import static org.objectweb.asm.Opcodes.RETURN;
 import static org.objectweb.asm.Opcodes.V17;
 
 import java.lang.invoke.MethodHandle;
@@ -35,8 +26,9 @@ import org.objectweb.asm.AnnotationVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.commons.GeneratorAdapter;
+import org.objectweb.asm.commons.Method;
 
 /**
  * Writes the class of rows whose columns are known only at run time: a plain record, or a plain bean if no constructor
@@ -127,9 +119,9 @@ public final class RowClassWriter {
             annotate(
                     part,
                     type.visitRecordComponent(component(index), part.descriptor(), part.signature())::visitAnnotation);
-            MethodVisitor code = begin(component(index), "()" + part.descriptor());
+            GeneratorAdapter code = begin(component(index), "()" + part.descriptor());
             load(code, index);
-            end(code, ARETURN);
+            end(code);
         } else {
             annotate(part, field::visitAnnotation);
         }
@@ -145,44 +137,44 @@ public final class RowClassWriter {
 
     private void writeConstructor(String parent) {
         List<Part> parameters = isRecord ? parts : List.of();
-        MethodVisitor code =
+        GeneratorAdapter code =
                 begin("<init>", parameters.stream().map(Part::descriptor).collect(Collectors.joining("", "(", ")V")));
-        code.visitVarInsn(ALOAD, 0);
-        code.visitMethodInsn(INVOKESPECIAL, parent, "<init>", "()V", false);
+        code.loadThis();
+        code.invokeConstructor(Type.getObjectType(parent), new Method("<init>", "()V"));
         for (int i = 0; i < parameters.size(); i++) {
-            code.visitVarInsn(ALOAD, 0);
-            code.visitVarInsn(ALOAD, i + 1);
+            code.loadThis();
+            code.loadArg(i);
             code.visitFieldInsn(PUTFIELD, name, component(i), parts.get(i).descriptor());
         }
-        end(code, RETURN);
+        end(code);
     }
 
     private void writeGet() {
-        MethodVisitor code = begin("get", "(I)Ljava/lang/Object;");
+        GeneratorAdapter code = begin("get", "(I)Ljava/lang/Object;");
         Label[] cases = Stream.generate(Label::new).limit(parts.size()).toArray(Label[]::new);
         Label outside = new Label();
-        code.visitVarInsn(ILOAD, 1);
+        code.loadArg(0);
         code.visitTableSwitchInsn(0, cases.length - 1, outside, cases);
         for (int i = 0; i < cases.length; i++) {
             code.visitLabel(cases[i]);
             load(code, i);
-            code.visitInsn(ARETURN);
+            code.returnValue();
         }
-        String failure = Type.getInternalName(IndexOutOfBoundsException.class);
+        Type failure = Type.getType(IndexOutOfBoundsException.class);
         code.visitLabel(outside);
-        code.visitTypeInsn(NEW, failure);
-        code.visitInsn(DUP);
-        code.visitVarInsn(ILOAD, 1);
-        code.visitMethodInsn(INVOKESPECIAL, failure, "<init>", "(I)V", false);
-        end(code, ATHROW);
+        code.newInstance(failure);
+        code.dup();
+        code.loadArg(0);
+        code.invokeConstructor(failure, new Method("<init>", "(I)V"));
+        code.throwException();
+        code.endMethod();
     }
 
     /** @param asJavac whether it is the method that Java's compiler gives a record, which a key must have */
     private void writeObjectMethod(String method, String descriptor, String methods, boolean asJavac) {
-        MethodVisitor code = begin(method, descriptor);
-        for (int local = 0; local <= Type.getArgumentTypes(descriptor).length; local++) {
-            code.visitVarInsn(ALOAD, local);
-        }
+        GeneratorAdapter code = begin(method, descriptor);
+        code.loadThis();
+        code.loadArgs();
         if (asJavac) {
             List<Object> arguments = new ArrayList<>(List.of(Type.getObjectType(name), ""));
             for (int i = 0; i < parts.size(); i++) {
@@ -194,21 +186,21 @@ public final class RowClassWriter {
         } else {
             code.visitMethodInsn(INVOKESTATIC, methods, method, "(Ljava/lang/Object;" + descriptor.substring(1), false);
         }
-        end(code, Type.getReturnType(descriptor).getOpcode(IRETURN));
+        end(code);
     }
 
-    private void load(MethodVisitor code, int index) {
-        code.visitVarInsn(ALOAD, 0);
+    private void load(GeneratorAdapter code, int index) {
+        code.loadThis();
         code.visitFieldInsn(GETFIELD, name, component(index), parts.get(index).descriptor());
     }
 
-    private MethodVisitor begin(String method, String descriptor) {
-        return type.visitMethod(
-                method.equals("<init>") ? ACC_PUBLIC : ACC_PUBLIC | ACC_FINAL, method, descriptor, null, null);
+    private GeneratorAdapter begin(String method, String descriptor) {
+        int access = method.equals("<init>") ? ACC_PUBLIC : ACC_PUBLIC | ACC_FINAL;
+        return new GeneratorAdapter(access, new Method(method, descriptor), null, null, type);
     }
 
-    private static void end(MethodVisitor code, int instruction) {
-        code.visitInsn(instruction);
-        code.visitMaxs(0, 0);
+    private static void end(GeneratorAdapter code) {
+        code.returnValue();
+        code.endMethod();
     }
 }

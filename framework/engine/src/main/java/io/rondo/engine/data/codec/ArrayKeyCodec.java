@@ -6,13 +6,9 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Type;
 
 /** Encodes a key that is an array of primitives as its elements, so that keys sort as {@code Arrays.compare} says. */
-final class ArrayKeyCodec implements Codec<Object> {
-    private final Class<?> primitive;
-    private final Codec<Object> elements;
-
+record ArrayKeyCodec(Class<?> primitive, Codec<Object> elements) implements Codec<Object> {
     ArrayKeyCodec(Class<?> primitive) {
-        this.primitive = primitive;
-        this.elements = Codecs.key(DataType.of(primitive));
+        this(primitive, Codecs.key(DataType.of(primitive)));
     }
 
     @Override

@@ -154,6 +154,8 @@ public final class Codecs {
         if (structured != null) {
             return (Codec<T>) structured;
         }
+        List<DataType> within = new ArrayList<>(around);
+        within.add(type);
         Optional<Properties> properties = Properties.of(raw);
         if (properties.isPresent()) {
             if (use.isKey() && properties.get().ownEquals(raw)) {
@@ -166,8 +168,7 @@ public final class Codecs {
                         "The type " + raw.getName() + " contains itself, which Rondo does not support."
                                 + " Put the nested values into a list of another type.");
             }
-            List<DataType> within = new ArrayList<>(around);
-            within.add(type);
+
             IgnoredCode.inEncoding(properties.get(), use.isKey());
             Function<DataType, Codec<Object>> parts = part -> find(part, use, within);
             if (ScalaTypes.isCaseClass(raw)) {
@@ -178,7 +179,7 @@ public final class Codecs {
             }
             return use.isKey()
                     ? RecordCodec.of(type, properties.get(), parts)
-                    : new RecordValueCodec<>(type, properties.get(), parts);
+                    : RecordValueCodec.of(type, properties.get(), parts);
         }
         Optional<RegisteredCodec> registered = RegisteredCodec.of(raw, RegisteredCodec.jobLoader());
         if (registered.isPresent()) {
@@ -186,8 +187,7 @@ public final class Codecs {
                 throw new NoCodecException("The codec of " + raw.getName()
                         + " converts it to a type that contains it. Convert it to standard types.");
             }
-            List<DataType> within = new ArrayList<>(around);
-            within.add(type);
+
             return (Codec<T>) registered.get().around(find(registered.get().stored(), use, within));
         }
         Optional<Codec<T>> provided = ProvidedCodec.of((Class<T>) raw);
@@ -245,13 +245,10 @@ public final class Codecs {
     private static <T> Codec<T> fallback(DataType type) {
         boolean concrete = type.type() != Object.class
                 && (type.type().isArray() || !Modifier.isAbstract(type.type().getModifiers()));
-        Optional<Codec<T>> ofWritable = HadoopCodecs.of((Class<T>) type.type());
-        if (ofWritable.isPresent()) {
-            return ofWritable.get();
-        }
-        Optional<Codec<T>> general = byFields((Class<T>) type.type());
-        if (general.isPresent()) {
-            return general.get();
+        Class<T> raw = (Class<T>) type.type();
+        Optional<Codec<T>> found = HadoopCodecs.of(raw).or(() -> byFields(raw));
+        if (found.isPresent()) {
+            return found.get();
         }
         throw new NoCodecException("There is no codec for " + type + ". "
                 + (!concrete

@@ -13,39 +13,34 @@ import java.util.stream.IntStream;
  * The codec of lists, sets, maps and optionals. It writes the number of elements, and each element with its length
  * before it. Elements whose order has no meaning are sorted by their bytes, so that equal sets or maps have equal
  * encodings.
+ *
+ * @param codecs that of the elements; two for a map: of keys and of values
+ * @param elements the same codecs, with the lengths
+ * @param sorted whether the elements are sorted by their bytes
+ * @param toElements lists the elements; for a map, keys and values alternate
+ * @param fromElements the reverse of {@code toElements}
  */
-final class CollectionCodec<T> implements Codec<T> {
+record CollectionCodec<T>(
+        String name,
+        List<Codec<Object>> codecs,
+        List<Delimited<Object>> elements,
+        boolean sorted,
+        Function<T, List<?>> toElements,
+        Function<List<Object>, T> fromElements)
+        implements Codec<T> {
     /** Up to this many entries are sorted by insertion. */
     private static final int FEW = 32;
 
     /** Lets the last entry be compared and copied in whole words. */
     private static final int PADDING = 16;
 
-    private final String name;
-    private final List<Codec<Object>> codecs;
-    private final List<Delimited<Object>> elements;
-    private final boolean sorted;
-    private final Function<T, List<?>> toElements;
-    private final Function<List<Object>, T> fromElements;
-
-    /**
-     * @param elements the codec of the elements; two for a map: of keys and of values
-     * @param sorted whether the elements are sorted by their bytes
-     * @param toElements lists the elements; for a map, keys and values alternate
-     * @param fromElements the reverse of {@code toElements}
-     */
     CollectionCodec(
             String name,
-            List<Codec<Object>> elements,
+            List<Codec<Object>> codecs,
             boolean sorted,
             Function<T, List<?>> toElements,
             Function<List<Object>, T> fromElements) {
-        this.name = name;
-        this.codecs = elements;
-        this.elements = elements.stream().map(Delimited::new).toList();
-        this.sorted = sorted;
-        this.toElements = toElements;
-        this.fromElements = fromElements;
+        this(name, codecs, codecs.stream().map(Delimited::new).toList(), sorted, toElements, fromElements);
     }
 
     @Override
@@ -131,10 +126,5 @@ final class CollectionCodec<T> implements Codec<T> {
             all.set(i, Copies.of(all.get(i), codecs.get(i % codecs.size())));
         }
         return fromElements.apply(all);
-    }
-
-    @Override
-    public String name() {
-        return name;
     }
 }

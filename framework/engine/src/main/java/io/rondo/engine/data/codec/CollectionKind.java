@@ -1,5 +1,6 @@
 package io.rondo.engine.data.codec;
 
+import io.rondo.engine.data.bytecode.ByClass;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -45,21 +46,18 @@ enum CollectionKind {
     private static final Set<String> RULES =
             Set.of("add", "contains", "containsKey", "get", "put", "removeEldestEntry");
 
-    private static final ClassValue<Boolean> OVERRIDES_RULES = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            List<Method> own = new ArrayList<>();
-            Class<?> each = type;
-            for (; !isOfJava(each); each = each.getSuperclass()) {
-                own.addAll(List.of(each.getDeclaredMethods()));
-            }
-            Class<?> base = each;
-            // A method with narrower parameters overrides through its bridge.
-            return base != Object.class
-                    && !Modifier.isAbstract(base.getModifiers())
-                    && own.stream().anyMatch(method -> RULES.contains(method.getName()) && declares(base, method));
+    private static final ClassValue<Boolean> OVERRIDES_RULES = new ByClass<>(type -> {
+        List<Method> own = new ArrayList<>();
+        Class<?> each = type;
+        for (; !isOfJava(each); each = each.getSuperclass()) {
+            own.addAll(List.of(each.getDeclaredMethods()));
         }
-    };
+        Class<?> base = each;
+        // A method with narrower parameters overrides through its bridge.
+        return base != Object.class
+                && !Modifier.isAbstract(base.getModifiers())
+                && own.stream().anyMatch(method -> RULES.contains(method.getName()) && declares(base, method));
+    });
 
     @SuppressWarnings("ImmutableEnumChecker") // these have no state
     private final Comparator<?> comparator;

@@ -1,5 +1,6 @@
 package io.rondo.engine.data.codec;
 
+import io.rondo.engine.data.bytecode.ByClass;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -27,12 +28,7 @@ public final class ImmutableTypes {
             BigInteger.class,
             UUID.class);
 
-    private static final ClassValue<Boolean> DECIDED = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            return decide(type, new HashSet<>());
-        }
-    };
+    private static final ClassValue<Boolean> DECIDED = new ByClass<>(type -> decide(type, new HashSet<>()));
 
     private ImmutableTypes() {}
 

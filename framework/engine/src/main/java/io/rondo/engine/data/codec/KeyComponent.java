@@ -13,7 +13,7 @@ import io.rondo.plan.bytes.Utf8;
  * 0x00 0x00. So no encoding is a prefix of another. All bytes of a {@link io.rondo.api.codec.Descending} component are
  * inverted.
  */
-final class KeyComponent implements Codec<Object> {
+final class KeyComponent implements WrappingCodec<Object> {
     private static final byte ESCAPED = (byte) 0xFF;
     private static final byte END = 0x01;
     private static final byte NULL = 0x00;
@@ -57,7 +57,8 @@ final class KeyComponent implements Codec<Object> {
         close(start, component == null, out);
     }
 
-    Codec<Object> content() {
+    @Override
+    public Codec<Object> codec() {
         return codec;
     }
 
@@ -154,11 +155,6 @@ final class KeyComponent implements Codec<Object> {
             }
         }
         return limit;
-    }
-
-    @Override
-    public boolean ordered() {
-        return codec.ordered();
     }
 
     @Override

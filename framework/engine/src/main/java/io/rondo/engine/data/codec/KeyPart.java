@@ -30,10 +30,10 @@ public final class KeyPart {
         if (keys instanceof NullFirstCodec<Object> whole) {
             return List.of(new KeyPart(null, whole.codec()));
         }
-        Codec<?> record = keys instanceof Orders.ReversedCodec reversed ? reversed.wrapped() : keys;
+        Codec<?> record = keys instanceof Orders.ReversedCodec reversed ? reversed.codec() : keys;
         return ((RecordCodec<?>) record)
                 .components().stream()
-                        .map(component -> new KeyPart(component, component.content()))
+                        .map(component -> new KeyPart(component, component.codec()))
                         .toList();
     }
 

@@ -4,7 +4,7 @@ import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 
 /** Adds null to any codec, as the smallest value. All other values take one byte more. */
-public record NullFirstCodec<T>(Codec<T> codec) implements Codec<T> {
+public record NullFirstCodec<T>(Codec<T> codec) implements WrappingCodec<T> {
     @Override
     public void write(T value, ByteOutput out) {
         if (value != null) {
@@ -20,11 +20,6 @@ public record NullFirstCodec<T>(Codec<T> codec) implements Codec<T> {
         }
         in.position++;
         return codec.read(in);
-    }
-
-    @Override
-    public boolean ordered() {
-        return codec.ordered();
     }
 
     @Override

@@ -12,7 +12,7 @@ import io.rondo.plan.bytes.ByteOutput;
  *
  * @param shifts whether the codec encodes a value as no bytes
  */
-record NullKeyCodec<T>(Codec<T> codec, boolean shifts) implements Codec<T> {
+record NullKeyCodec<T>(Codec<T> codec, boolean shifts) implements WrappingCodec<T> {
     NullKeyCodec(Codec<T> codec) {
         this(codec, codec.plain() || codec.fixedLength() == 0);
     }
@@ -64,17 +64,7 @@ record NullKeyCodec<T>(Codec<T> codec, boolean shifts) implements Codec<T> {
     }
 
     @Override
-    public boolean ordered() {
-        return codec.ordered();
-    }
-
-    @Override
     public boolean plain() {
         return codec.plain();
-    }
-
-    @Override
-    public String name() {
-        return codec.name();
     }
 }

@@ -4,7 +4,7 @@ import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 
 /** Adds null, encoded as no bytes, to a codec whose encodings have at least one byte. */
-record NullableCodec<T>(Codec<T> codec) implements Codec<T> {
+record NullableCodec<T>(Codec<T> codec) implements WrappingCodec<T> {
     @Override
     public void write(T value, ByteOutput out) {
         if (value != null) {
@@ -20,16 +20,6 @@ record NullableCodec<T>(Codec<T> codec) implements Codec<T> {
     @Override
     public T copy(T value) {
         return codec.copy(value);
-    }
-
-    @Override
-    public boolean ordered() {
-        return codec.ordered();
-    }
-
-    @Override
-    public String name() {
-        return codec.name();
     }
 
     /** The length of every value except null. */

@@ -69,25 +69,15 @@ public final class Orders {
         return new ReversedCodec(codec);
     }
 
-    record ReversedCodec(Codec<Reversed<Object>> wrapped) implements Codec<Object> {
+    record ReversedCodec(Codec<Reversed<Object>> codec) implements WrappingCodec<Object> {
         @Override
         public void write(Object value, ByteOutput out) {
-            wrapped.write(new Reversed<>(value), out);
+            codec.write(new Reversed<>(value), out);
         }
 
         @Override
         public Object read(ByteInput in) {
-            return wrapped.read(in).value;
-        }
-
-        @Override
-        public boolean ordered() {
-            return wrapped.ordered();
-        }
-
-        @Override
-        public String name() {
-            return wrapped.name();
+            return codec.read(in).value;
         }
     }
 

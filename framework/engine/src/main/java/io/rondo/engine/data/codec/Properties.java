@@ -3,6 +3,7 @@ package io.rondo.engine.data.codec;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.codec.Descending;
 import io.rondo.api.codec.NoCodecException;
+import io.rondo.engine.data.bytecode.ByClass;
 import io.rondo.engine.data.bytecode.RecordMethods;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The components of a class whose equality is that of its components: a record, a Kotlin data class or a Scala case
@@ -45,12 +47,7 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
     private static final int MAX_SLOTS = 253;
 
     /** Each task asks again, and new method handles would have to be compiled again too. */
-    private static final ClassValue<Optional<Properties>> KNOWN = new ClassValue<>() {
-        @Override
-        protected Optional<Properties> computeValue(Class<?> type) {
-            return find(type);
-        }
-    };
+    private static final ClassValue<Optional<Properties>> KNOWN = new ByClass<>(Properties::find);
 
     /** @param get reads the component: takes an Object and returns an Object */
     public record Property(String name, Type type, boolean primitive, boolean descending, MethodHandle get) {
@@ -273,14 +270,11 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
 
     /** Kotlin gives each property of the primary constructor a method component1, component2 and so on. */
     private static Optional<Properties> ofDataClass(Class<?> type) throws ReflectiveOperationException {
-        List<Method> methods = new ArrayList<>();
-        for (int i = 1; ; i++) {
-            Optional<Method> method = component(type, i);
-            if (method.isEmpty()) {
-                break;
-            }
-            methods.add(method.get());
-        }
+        List<Method> methods = Stream.iterate(1, number -> number + 1)
+                .map(number -> component(type, number))
+                .takeWhile(Optional::isPresent)
+                .map(Optional::get)
+                .toList();
         Class<?>[] types = methods.stream().map(Method::getReturnType).toArray(Class<?>[]::new);
         // The delegates of interfaces stand before the parameters, and the properties of the body behind them.
         List<Field> fields = fields(type).stream()

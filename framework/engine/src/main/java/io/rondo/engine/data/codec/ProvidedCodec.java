@@ -9,17 +9,11 @@ import java.util.ServiceLoader;
 
 /** A user's codec that one of the API's deprecated {@link FallbackCodecs} provides. */
 @SuppressWarnings("deprecation")
-final class ProvidedCodec<T> implements Codec<T> {
+record ProvidedCodec<T>(io.rondo.api.codec.Codec<T> codec) implements Codec<T> {
     private static final List<FallbackCodecs> PROVIDERS =
             ServiceLoader.load(FallbackCodecs.class, ProvidedCodec.class.getClassLoader()).stream()
                     .map(ServiceLoader.Provider::get)
                     .toList();
-
-    private final io.rondo.api.codec.Codec<T> codec;
-
-    private ProvidedCodec(io.rondo.api.codec.Codec<T> codec) {
-        this.codec = codec;
-    }
 
     static <T> Optional<Codec<T>> of(Class<T> type) {
         return PROVIDERS.stream()

@@ -13,19 +13,11 @@ import java.util.function.Function;
  * Encodes a key that is a record, or a similar class ({@link Properties}), as the encodings of its components, one after
  * the other. So records are ordered by their components, with null first.
  */
-final class RecordCodec<T> implements Codec<T> {
-    private final String name;
-    private final List<KeyComponent> components;
-    private final Properties properties;
-    private final RecordParts parts;
-    private final int grouping;
-
-    private RecordCodec(String name, List<KeyComponent> components, Properties properties, int grouping) {
-        this.name = name;
-        this.components = components;
-        this.properties = properties;
-        this.parts = new RecordParts(properties, List.copyOf(components));
-        this.grouping = grouping;
+record RecordCodec<T>(
+        String type, List<KeyComponent> components, Properties properties, int grouping, RecordParts parts)
+        implements Codec<T> {
+    private RecordCodec(String type, List<KeyComponent> components, Properties properties, int grouping) {
+        this(type, components, properties, grouping, new RecordParts(properties, List.copyOf(components)));
     }
 
     /** @param find finds the codec of a component's type */
@@ -44,10 +36,6 @@ final class RecordCodec<T> implements Codec<T> {
         return components.isEmpty() ? 0 : -1;
     }
 
-    List<KeyComponent> components() {
-        return components;
-    }
-
     /** The same codec, but grouping by the first components, which must be named in their order. */
     RecordCodec<T> groupedBy(List<String> first) {
         List<String> names =
@@ -55,7 +43,7 @@ final class RecordCodec<T> implements Codec<T> {
         if (first.isEmpty()
                 || first.size() > names.size()
                 || !names.subList(0, first.size()).equals(first)) {
-            throw new NoCodecException("groupBy(" + first + ") must name the first components of " + name
+            throw new NoCodecException("groupBy(" + first + ") must name the first components of " + type
                     + " in their order, which is " + names + ". Put the components to group by first.");
         }
         for (int i = first.size(); i < components.size(); i++) {
@@ -66,7 +54,7 @@ final class RecordCodec<T> implements Codec<T> {
                         + ". Put it into the value, or use a type that has one.");
             }
         }
-        return new RecordCodec<>(name, components, properties, first.size());
+        return new RecordCodec<>(type, components, properties, first.size());
     }
 
     @Override
@@ -99,7 +87,7 @@ final class RecordCodec<T> implements Codec<T> {
 
     @Override
     public String name() {
-        StringBuilder text = new StringBuilder(name).append('(');
+        StringBuilder text = new StringBuilder(type).append('(');
         components.forEach(component -> text.append(component.name()).append(','));
         return text.append(grouping).append(')').toString();
     }

@@ -1,6 +1,7 @@
 package io.rondo.engine.data.codec;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.data.bytecode.ByClass;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles.Lookup;
 import java.lang.invoke.MethodType;
@@ -18,27 +19,24 @@ import java.util.function.IntPredicate;
  * @param setters by component; each takes two Objects
  */
 record RecordFields(Constructor<?> blank, List<MethodHandle> setters) {
-    private static final ClassValue<RecordFields> KNOWN = new ClassValue<>() {
-        @Override
-        protected RecordFields computeValue(Class<?> type) {
-            try {
-                Lookup lookup = TrustedAccess.lookup();
-                List<MethodHandle> setters = new ArrayList<>();
-                for (RecordComponent component : type.getRecordComponents()) {
-                    setters.add(lookup.findSetter(type, component.getName(), component.getType())
-                            .asType(MethodType.methodType(void.class, Object.class, Object.class)));
-                }
-                return new RecordFields(TrustedAccess.constructor(type, Object.class.getConstructor()), setters);
-            } catch (ReflectiveOperationException | RuntimeException denied) {
-                throw new IllegalPlan(
-                        "The constructor of " + type.getName()
-                                + " changes or refuses a component whenever the record is copied or moved, and this JVM keeps Rondo from undoing that."
-                                + " Compute the value in a static factory method, and let the constructor store it."
-                                + " Or add the module jdk.unsupported, if this JVM lacks it.",
-                        denied);
+    private static final ClassValue<RecordFields> KNOWN = new ByClass<>(type -> {
+        try {
+            Lookup lookup = TrustedAccess.lookup();
+            List<MethodHandle> setters = new ArrayList<>();
+            for (RecordComponent component : type.getRecordComponents()) {
+                setters.add(lookup.findSetter(type, component.getName(), component.getType())
+                        .asType(MethodType.methodType(void.class, Object.class, Object.class)));
             }
+            return new RecordFields(TrustedAccess.constructor(type, Object.class.getConstructor()), setters);
+        } catch (ReflectiveOperationException | RuntimeException denied) {
+            throw new IllegalPlan(
+                    "The constructor of " + type.getName()
+                            + " changes or refuses a component whenever the record is copied or moved, and this JVM keeps Rondo from undoing that."
+                            + " Compute the value in a static factory method, and let the constructor store it."
+                            + " Or add the module jdk.unsupported, if this JVM lacks it.",
+                    denied);
         }
-    };
+    });
 
     /** Throws IllegalPlan if this JVM does not allow it. */
     static RecordFields of(Class<?> record) {

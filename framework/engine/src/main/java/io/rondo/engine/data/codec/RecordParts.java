@@ -1,5 +1,7 @@
 package io.rondo.engine.data.codec;
 
+import io.rondo.engine.data.bytecode.ByClass;
+import io.rondo.engine.data.bytecode.Nestmates;
 import io.rondo.engine.data.bytecode.RecordCode;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
@@ -14,12 +16,8 @@ public class RecordParts {
     /** The records that pass before code is generated, so that a small job does not wait for it. */
     private static final int BEFORE_GENERATED = 4096;
 
-    private static final ClassValue<Optional<Class<?>>> SUBCLASSES = new ClassValue<>() {
-        @Override
-        protected Optional<Class<?>> computeValue(Class<?> record) {
-            return RecordCode.define(record, RecordParts.class, Codec.class);
-        }
-    };
+    private static final ClassValue<Optional<Class<?>>> SUBCLASSES =
+            new ByClass<>(record -> RecordCode.define(record, RecordParts.class, Codec.class));
 
     /** The codecs of the components. Their bytes are self-delimiting, so they can follow one another. */
     protected Codec<Object>[] parts;
@@ -41,19 +39,11 @@ public class RecordParts {
         if (generated == null && ++records == BEFORE_GENERATED) {
             generated = SUBCLASSES
                     .get(properties.owner())
-                    .map(RecordParts::instanceOf)
+                    .map(subclass -> (RecordParts) Nestmates.instanceOf(subclass))
                     .orElse(this);
             generated.parts = parts;
         }
         return generated == null ? this : generated;
-    }
-
-    private static RecordParts instanceOf(Class<?> subclass) {
-        try {
-            return (RecordParts) subclass.getConstructor().newInstance();
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(subclass + " has no instances", e);
-        }
     }
 
     protected void write(Object record, ByteOutput out) {

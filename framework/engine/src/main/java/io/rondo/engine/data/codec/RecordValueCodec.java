@@ -10,15 +10,11 @@ import java.util.function.Function;
  * Encodes a record that is a value. It need not sort, so unlike {@link RecordCodec} it escapes nothing: a primitive
  * component is written as it is, and any other with its length before it.
  */
-final class RecordValueCodec<T> implements Codec<T> {
-    private final String name;
-    private final Properties properties;
-    private final List<Codec<Object>> codecs = new ArrayList<>();
-    private final RecordParts parts;
-
+record RecordValueCodec<T>(String name, Properties properties, List<Codec<Object>> codecs, RecordParts parts)
+        implements Codec<T> {
     /** @param find finds the codec of a component's type */
-    RecordValueCodec(DataType type, Properties properties, Function<DataType, Codec<Object>> find) {
-        this.properties = properties;
+    static <T> Codec<T> of(DataType type, Properties properties, Function<DataType, Codec<Object>> find) {
+        List<Codec<Object>> codecs = new ArrayList<>();
         List<Codec<Object>> delimited = new ArrayList<>();
         StringBuilder text = new StringBuilder(type.toString()).append('(');
         for (Properties.Property property : properties.all()) {
@@ -28,8 +24,7 @@ final class RecordValueCodec<T> implements Codec<T> {
             delimited.add(property.primitive() ? codec : new Delimited<>(codec, what));
             text.append(codec.name()).append(',');
         }
-        this.name = text.append(')').toString();
-        this.parts = new RecordParts(properties, delimited);
+        return new RecordValueCodec<>(text + ")", properties, codecs, new RecordParts(properties, delimited));
     }
 
     @Override
@@ -57,10 +52,5 @@ final class RecordValueCodec<T> implements Codec<T> {
     @Override
     public int fixedLength() {
         return codecs.isEmpty() ? 0 : -1;
-    }
-
-    @Override
-    public String name() {
-        return name;
     }
 }

@@ -1,6 +1,7 @@
 package io.rondo.engine.data.codec;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.data.bytecode.ByClass;
 import java.io.Serializable;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
@@ -21,12 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class ResultTypes {
     /** The planner asks many times for each function, and all objects of one class have the same answer. */
-    private static final ClassValue<AtomicReference<Type>> KNOWN = new ClassValue<>() {
-        @Override
-        protected AtomicReference<Type> computeValue(Class<?> function) {
-            return new AtomicReference<>();
-        }
-    };
+    private static final ClassValue<AtomicReference<Type>> KNOWN = new ByClass<>(function -> new AtomicReference<>());
 
     private ResultTypes() {}
 
@@ -58,11 +54,9 @@ public final class ResultTypes {
                                 .orElseGet(() -> ofClass(function.getClass())));
         if (!isComplete(type)) {
             Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
-            if (raw instanceof Class<?> plain && isListOrTuple(plain)) {
-                return DataType.open(plain);
-            } else if (values
-                    && raw instanceof Class<?> plain
-                    && (StructuredCodecs.isSetOrMap(plain) || plain == Optional.class)) {
+            if (raw instanceof Class<?> plain
+                    && (isListOrTuple(plain)
+                            || (values && (StructuredCodecs.isSetOrMap(plain) || plain == Optional.class)))) {
                 return DataType.open(plain);
             } else if (values && (raw == Object.class || raw instanceof TypeVariable)) {
                 return DataType.unknown();

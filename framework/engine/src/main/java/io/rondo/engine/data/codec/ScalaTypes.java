@@ -1,8 +1,6 @@
 package io.rondo.engine.data.codec;
 
 import io.rondo.api.codec.NoCodecException;
-import io.rondo.plan.bytes.ByteInput;
-import io.rondo.plan.bytes.ByteOutput;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -10,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /** What is particular to Scala's types. They are known by name, since Scala's library belongs to the program. */
 final class ScalaTypes {
@@ -71,7 +70,7 @@ final class ScalaTypes {
                 throw unknownPart(owner);
             }
             Codec<Object> codec = find.apply(part);
-            return key && (part.type() == Double.class || part.type() == Float.class) ? new OneZero(codec) : codec;
+            return key && (part.type() == Double.class || part.type() == Float.class) ? withOneZero(codec) : codec;
         };
     }
 
@@ -166,34 +165,9 @@ final class ScalaTypes {
     }
 
     /** Writes -0.0 as 0.0, since they are equal in Scala. */
-    private record OneZero(Codec<Object> numbers) implements Codec<Object> {
-        @Override
-        public void write(Object value, ByteOutput out) {
-            if (value instanceof Double number) {
-                numbers.write(number + 0.0, out);
-            } else {
-                numbers.write((Float) value + 0.0f, out);
-            }
-        }
-
-        @Override
-        public Object read(ByteInput in) {
-            return numbers.read(in);
-        }
-
-        @Override
-        public boolean ordered() {
-            return numbers.ordered();
-        }
-
-        @Override
-        public String name() {
-            return numbers.name();
-        }
-
-        @Override
-        public int fixedLength() {
-            return numbers.fixedLength();
-        }
+    private static Codec<Object> withOneZero(Codec<Object> floating) {
+        NumberCodec<Object> numbers = (NumberCodec<Object>) floating;
+        ToLongFunction<Object> toLong = value -> NumberCodec.sortable(((Number) value).doubleValue() + 0.0);
+        return new NumberCodec<>(numbers.name(), numbers.fixedLength(), toLong, numbers.fromLong());
     }
 }

@@ -25,6 +25,7 @@ import java.util.Date;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** The codecs of types without components. Encodings sort as {@code compareTo} does if the type has it. */
 final class ScalarCodecs {
@@ -212,5 +213,31 @@ final class ScalarCodecs {
         long offset = LONG.read(in);
         return ZonedDateTime.ofInstant(
                 local(seconds, nanos, offset), ZoneOffset.ofTotalSeconds((int) offset), readZone(in));
+    }
+
+    /** The codec of types that consist of a fixed number of integers. */
+    private record NumbersCodec<T>(
+            String name, int count, boolean ordered, Function<T, long[]> toNumbers, Function<long[], T> fromNumbers)
+            implements Codec<T> {
+        @Override
+        public void write(T value, ByteOutput out) {
+            for (long number : toNumbers.apply(value)) {
+                NumberCodec.writeLong(number, out);
+            }
+        }
+
+        @Override
+        public T read(ByteInput in) {
+            long[] numbers = new long[count];
+            for (int i = 0; i < count; i++) {
+                numbers[i] = NumberCodec.readLong(in);
+            }
+            return fromNumbers.apply(numbers);
+        }
+
+        @Override
+        public int fixedLength() {
+            return 8 * count;
+        }
     }
 }

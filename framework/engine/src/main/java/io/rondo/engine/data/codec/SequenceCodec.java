@@ -9,26 +9,15 @@ import java.util.function.Function;
 /**
  * Encodes a key that is a list or a pair as its elements, one after the other. Such keys are ordered by their first
  * elements that differ, and a list comes before the longer ones that it begins. For one thread.
+ *
+ * @param elements the codecs of the elements, in turn
  */
-final class SequenceCodec<T> implements Codec<T> {
-    private final String name;
-    private final List<KeyComponent> elements;
-    private final Function<T, List<?>> toElements;
-    private final Function<List<Object>, T> fromElements;
-
-    /** @param codecs of the elements, in turn */
-    SequenceCodec(
-            DataType type,
-            List<Codec<Object>> codecs,
-            Function<T, List<?>> toElements,
-            Function<List<Object>, T> fromElements) {
-        this.name = type + codecs.stream().map(Codec::name).toList().toString();
-        this.elements = codecs.stream()
-                .map(codec -> new KeyComponent(codec, "element of " + type, false, false))
-                .toList();
-        this.toElements = toElements;
-        this.fromElements = fromElements;
-    }
+record SequenceCodec<T>(
+        String name,
+        List<KeyComponent> elements,
+        Function<T, List<?>> toElements,
+        Function<List<Object>, T> fromElements)
+        implements Codec<T> {
 
     @Override
     public void write(T value, ByteOutput out) {
@@ -52,10 +41,5 @@ final class SequenceCodec<T> implements Codec<T> {
     @Override
     public boolean ordered() {
         return elements.stream().allMatch(KeyComponent::ordered);
-    }
-
-    @Override
-    public String name() {
-        return name;
     }
 }

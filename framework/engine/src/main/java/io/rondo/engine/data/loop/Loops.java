@@ -1,10 +1,11 @@
 package io.rondo.engine.data.loop;
 
+import io.rondo.engine.data.bytecode.ByClass;
+import io.rondo.engine.data.bytecode.Nestmates;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandles;
-import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,24 +17,17 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class Loops {
     /** Kept with a class of the job, so that they go away with its class loader. */
-    private static final ClassValue<Map<List<Class<?>>, Class<?>>> COPIES = new ClassValue<>() {
-        @Override
-        protected Map<List<Class<?>>, Class<?>> computeValue(Class<?> owner) {
-            return new ConcurrentHashMap<>();
-        }
-    };
+    private static final ClassValue<Map<List<Class<?>>, Class<?>>> COPIES =
+            new ByClass<>(owner -> new ConcurrentHashMap<>());
 
-    private static final ClassValue<byte[]> CODE = new ClassValue<>() {
-        @Override
-        protected byte[] computeValue(Class<?> template) {
-            try (InputStream in =
-                    template.getResourceAsStream('/' + template.getName().replace('.', '/') + ".class")) {
-                return in.readAllBytes();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+    private static final ClassValue<byte[]> CODE = new ByClass<>(template -> {
+        try (InputStream in =
+                template.getResourceAsStream('/' + template.getName().replace('.', '/') + ".class")) {
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-    };
+    });
 
     private Loops() {}
 
@@ -52,7 +46,7 @@ final class Loops {
                 owner = callee.getClass();
             }
         }
-        return loop.cast(instanceOf(COPIES.get(owner).computeIfAbsent(classes, key -> define(template))));
+        return loop.cast(Nestmates.instanceOf(COPIES.get(owner).computeIfAbsent(classes, key -> define(template))));
     }
 
     private static Class<?> define(Class<?> template) {
@@ -62,16 +56,6 @@ final class Loops {
                     .lookupClass();
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(template + " cannot be copied", e);
-        }
-    }
-
-    static Object instanceOf(Class<?> type) {
-        try {
-            Constructor<?> constructor = type.getDeclaredConstructor();
-            constructor.setAccessible(true);
-            return constructor.newInstance();
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(type + " has no instances", e);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.rondo.engine.data.loop;
 
+import io.rondo.engine.data.bytecode.ByClass;
 import io.rondo.engine.data.bytecode.Nestmates;
 import io.rondo.engine.data.bytecode.PlainRecords;
 import java.lang.invoke.MethodHandles;
@@ -12,13 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Defines the getter and the setter of each shape once. They go away with the class loader of their type. */
 final class RowClasses {
-    private static final ClassValue<RowClasses> BY_TYPE = new ClassValue<>() {
-        @Override
-        protected RowClasses computeValue(Class<?> type) {
-            return new RowClasses(
-                    type.isRecord() || PlainRecords.isPlainRow(type) ? Nestmates.of(type) : Optional.empty());
-        }
-    };
+    private static final ClassValue<RowClasses> BY_TYPE = new ByClass<>(type ->
+            new RowClasses(type.isRecord() || PlainRecords.isPlainRow(type) ? Nestmates.of(type) : Optional.empty()));
 
     private final Optional<Lookup> nest;
     private final Map<List<?>, Class<?>> getters = new ConcurrentHashMap<>();
@@ -35,13 +31,13 @@ final class RowClasses {
     /** @param place null for ordinary columns */
     static RowGetter getter(Shape shape, StateRows.Place place) {
         RowClasses classes = of(shape);
-        return (RowGetter) Loops.instanceOf(classes.getters.computeIfAbsent(
+        return (RowGetter) Nestmates.instanceOf(classes.getters.computeIfAbsent(
                 Arrays.asList(shape.components(), place), key -> classes.define(shape, RowCode.getter(shape, place))));
     }
 
     static RowSetter setter(Shape shape, StateRows.Place place) {
         RowClasses classes = of(shape);
-        return (RowSetter) Loops.instanceOf(classes.setters.computeIfAbsent(
+        return (RowSetter) Nestmates.instanceOf(classes.setters.computeIfAbsent(
                 Arrays.asList(shape.components(), place), key -> classes.define(shape, RowCode.setter(shape, place))));
     }
 
@@ -51,12 +47,6 @@ final class RowClasses {
     }
 
     private Class<?> define(Shape shape, byte[] code) {
-        try {
-            Lookup host = shape.isRecord() ? nest.orElseThrow() : MethodHandles.lookup();
-            return host.defineHiddenClass(code, true, Lookup.ClassOption.NESTMATE)
-                    .lookupClass();
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("no class can be defined beside " + shape.type(), e);
-        }
+        return Nestmates.define(shape.isRecord() ? nest.orElseThrow() : MethodHandles.lookup(), code);
     }
 }

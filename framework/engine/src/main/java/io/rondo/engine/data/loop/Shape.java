@@ -1,20 +1,21 @@
 package io.rondo.engine.data.loop;
 
 import io.rondo.engine.data.batch.Column;
-import io.rondo.engine.data.bytecode.Beans;
+import io.rondo.engine.data.bytecode.ByClass;
+import io.rondo.engine.data.bytecode.Component;
 import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Pair;
-import java.lang.reflect.RecordComponent;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -47,14 +48,10 @@ public final class Shape {
             Instant.class,
             UUID.class);
 
-    private static final ClassValue<Shape> WHOLE = new ClassValue<>() {
-        @Override
-        protected Shape computeValue(Class<?> type) {
-            Optional<Shape> components =
-                    type.isRecord() && PlainRecords.isPlain(type) ? ofComponents(type) : Optional.empty();
-            return components.orElseGet(() -> new Shape(type, false, List.of(type), first(1)));
-        }
-    };
+    private static final ClassValue<Shape> WHOLE = new ByClass<>(type -> {
+        Optional<Shape> components = PlainRecords.isPlain(type) ? ofComponents(type) : Optional.empty();
+        return components.orElseGet(() -> new Shape(type, false, List.of(type), first(1)));
+    });
 
     private final Class<?> type;
     private final boolean record;
@@ -108,13 +105,7 @@ public final class Shape {
             return Optional.empty();
         }
         List<Class<?>> columns = new ArrayList<>();
-        if (record.isRecord()) {
-            for (RecordComponent component : record.getRecordComponents()) {
-                columns.add(component.getType());
-            }
-        } else {
-            Beans.properties(record).forEach(property -> columns.add(property.type()));
-        }
+        Component.allOf(record).forEach(component -> columns.add(component.type()));
         columns.add(boolean.class);
         return Optional.of(new Shape(record, true, List.copyOf(columns), first(columns.size() - 1)));
     }
@@ -247,5 +238,29 @@ public final class Shape {
 
     public RowSetter setter() {
         return coded != null ? coded.setter() : RowClasses.setter(this, null);
+    }
+
+    /** Makes pairs of the columns of two shapes that lie side by side. */
+    private static final class PairGetter extends RowGetter {
+        private final int keyWidth;
+        private final RowGetter keys;
+        private final RowGetter values;
+
+        PairGetter(Shape key, Shape value) {
+            this.keyWidth = key.width();
+            this.keys = key.getter();
+            this.values = value.getter();
+        }
+
+        @Override
+        public void bind(Column[] columns) {
+            keys.bind(columns);
+            values.bind(Arrays.copyOfRange(columns, keyWidth, columns.length));
+        }
+
+        @Override
+        public Object get(int row) {
+            return new Pair(keys.get(row), values.get(row));
+        }
     }
 }
