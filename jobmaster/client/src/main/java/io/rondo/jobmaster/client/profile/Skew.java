@@ -20,9 +20,11 @@ public final class Skew {
     static final String ADVICE =
             "Look for a very frequent key, such as an empty one: more reducers do not split it. Fold its values before the shuffle, filter it out, or spread it over several keys. Check the partitioner if the program has its own.";
 
-    // A task is worth a remark with so many records, or so much work.
-    private static final long MANY_RECORDS = 1_000_000;
+    /** A task is worth a remark with so much {@linkplain #weight work}. */
     private static final long LONG_MILLIS = 2_000;
+
+    /** So many records count as a millisecond of work, however quick the machine or the step. */
+    private static final long RECORDS_PER_MILLI = 500;
 
     /** Fewer records cannot be spread evenly by their hashes, however long each takes. */
     private static final long FEW_RECORDS = 100;
@@ -46,7 +48,11 @@ public final class Skew {
 
     /** The same for a time of work. */
     public static boolean mayMatter(long records, long workMillis) {
-        return records >= MANY_RECORDS || (records >= FEW_RECORDS && workMillis >= LONG_MILLIS);
+        return records >= FEW_RECORDS && weight(records, workMillis) >= LONG_MILLIS;
+    }
+
+    private static long weight(long records, long workMillis) {
+        return Math.max(workMillis, records / RECORDS_PER_MILLI);
     }
 
     /** Needs half of the stage's tasks to compare with. */
@@ -54,7 +60,8 @@ public final class Skew {
         return stage.largest()
                 .filter(task -> others(stage, task) > 0 && 2 * stage.finished() >= spec.tasks())
                 .filter(task -> mayMatter(task.records(), task.workMillis()))
-                .filter(task -> task.workMillis() >= MIN_SHARE * jobMillis && standsOut(stage, task))
+                .filter(task -> weight(task.records(), task.workMillis()) >= MIN_SHARE * jobMillis)
+                .filter(task -> standsOut(stage, task))
                 .map(task -> finding(stage, spec, task));
     }
 

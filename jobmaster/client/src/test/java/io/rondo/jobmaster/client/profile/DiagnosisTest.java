@@ -188,6 +188,14 @@ class DiagnosisTest {
     }
 
     @Test
+    void manyRecordsAreNamedHoweverQuickTheirTaskWas() {
+        assertOnly(
+                Cause.LARGE_PARTITION,
+                "1,200,000 in 5 ms",
+                reduces(8, 1, new Cost(5, 120_000_000), new Cost(50, 17_000_000)));
+    }
+
+    @Test
     void skewInAMinorStageIsNotNamed() {
         assertHealthy(new PlayedJob(4, 4)
                 .run(MAP, 4, (task, worker) -> new Cost(600_000, SPLIT))
