@@ -13,10 +13,10 @@ final class MorselSizer {
     private static final int MAX_RECORDS = 1 << 20;
 
     /** The idle cores' time that a step leaves to the JIT compiler first. */
-    private static final long WARM_UP_NANOS = 800_000_000;
+    private static final long WARM_UP_NANOS = 400_000_000;
 
-    /** About so many cores can compile at once. */
-    private static final int COMPILERS = 4;
+    /** A short job keeps about so many cores busy with compiling. */
+    private static final int COMPILERS = 2;
 
     /** What the task's thread spends on a record that it gives to another thread, or gets from one. */
     private static final long NANOS_PER_RECORD = 60;
