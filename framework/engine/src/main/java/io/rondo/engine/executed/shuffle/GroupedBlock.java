@@ -127,7 +127,7 @@ final class GroupedBlock {
     private int countRuns(byte[] bytes, int count) {
         long[] spans = batch.numbers;
         int left = 0;
-        if (table.size() > FoldTable.CACHED_GROUPS) {
+        if (!fitsCache()) {
             long sum = 0;
             for (int i = 0; i < count; i++) {
                 sum += runs[2 * found[i] + 1];
@@ -169,6 +169,10 @@ final class GroupedBlock {
 
     int records() {
         return records;
+    }
+
+    boolean fitsCache() {
+        return table.size() <= FoldTable.CACHED_GROUPS;
     }
 
     /** Whether the block should be sent now. That follows from its records alone. */

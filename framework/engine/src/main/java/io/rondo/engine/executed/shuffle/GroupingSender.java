@@ -1,5 +1,7 @@
 package io.rondo.engine.executed.shuffle;
 
+import io.rondo.plan.cores.IdleCores;
+import io.rondo.plan.cores.Fork;
 import io.rondo.api.Emitter;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.shuffle.ShuffleShape;
@@ -13,7 +15,8 @@ import java.util.function.LongConsumer;
  * Sends records through a {@link GroupedBlock} as long as their keys repeat, and otherwise row by row. For one thread.
  *
  * <p>It encodes a piece of records, and adds that to the block while it is in the cache. All decisions are made between two
- * pieces, and follow from the records alone.
+ * pieces, and follow from the records alone. Once the block has outgrown the cache, its search costs more than moving a piece,
+ * so an idle core adds one piece while the next is encoded.
  */
 public final class GroupingSender<K, V> implements Emitter<K, V> {
     /** Workers of earlier feature levels cannot read lists. */
@@ -38,7 +41,12 @@ public final class GroupingSender<K, V> implements Emitter<K, V> {
     private final long blockBytes;
     private final LongConsumer account;
     private final boolean countsRuns;
-    private final EncodedRecords piece = new EncodedRecords(4 * PIECE_BYTES);
+    private EncodedRecords piece = new EncodedRecords(4 * PIECE_BYTES);
+
+    /** It and the block belong to {@link #adding} until that has been joined. */
+    private EncodedRecords lastPiece = new EncodedRecords(4 * PIECE_BYTES);
+
+    private Fork<Void> adding;
 
     /** Null until a piece is full. */
     private GroupedBlock block;
@@ -84,6 +92,7 @@ public final class GroupingSender<K, V> implements Emitter<K, V> {
     }
 
     private void endPiece() throws IOException {
+        awaitLastPiece();
         boolean large = piece.bytes() > (long) MAX_AVERAGE_BYTES * piece.size();
         paused = large ? PIECE_ROWS : 0;
         if (block != null && (large || block.isComplete())) {
@@ -97,13 +106,34 @@ public final class GroupingSender<K, V> implements Emitter<K, V> {
             account.accept(blockBytes);
             block = new GroupedBlock(shape, flat, blockBytes, countsRuns);
         }
-        block.add(piece.columns(), piece.size());
-        piece.clear();
+        IdleCores cores = IdleCores.current();
+        EncodedRecords full = piece;
+        if (block.fitsCache() || cores.count() == 0) {
+            add(full);
+        } else {
+            piece = lastPiece;
+            lastPiece = full;
+            adding = cores.fork(() -> add(full));
+        }
+    }
+
+    private Void add(EncodedRecords full) {
+        block.add(full.columns(), full.size());
+        full.clear();
+        return null;
+    }
+
+    private void awaitLastPiece() throws IOException {
+        if (adding != null) {
+            adding.join();
+            adding = null;
+        }
     }
 
     /** Sends the records that wait. To be called last. */
     public void finish() {
         try {
+            awaitLastPiece();
             if (block != null) {
                 block.send(target);
                 block = null;

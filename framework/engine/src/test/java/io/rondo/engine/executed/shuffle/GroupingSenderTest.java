@@ -44,6 +44,8 @@ class GroupingSenderTest {
             2);
     private final FlatRows flat = FlatRows.ofEncodings(null);
 
+    private long blockBytes = 500_000;
+
     @TempDir
     Path scratch;
 
@@ -82,7 +84,7 @@ class GroupingSenderTest {
                             shape,
                             flat,
                             (partition, chunk) -> writers.get(partition).write(0, chunk))
-                    .grouping(level, 500_000, memory -> {});
+                    .grouping(level, blockBytes, memory -> {});
             map.accept(sender);
             sender.finish();
         }
@@ -109,6 +111,26 @@ class GroupingSenderTest {
         assertEquals(RECORDS, alone.get(0).rows() + alone.get(1).rows());
         assertTrue(alone.get(0).source().length() + alone.get(1).source().length() < byRow - 800_000, "seed " + SEED);
         assertEquals(alone.get(0).digest(), sent(3).get(0).digest(), "seed " + SEED);
+    }
+
+    @Test
+    void idleCoresFillLargeBlocksAndChangeNoByte() throws IOException {
+        blockBytes = 5_000_000;
+        long[] lentThreads = {0};
+        Consumer<Emitter<String, String>> map = out -> {
+            Random random = new Random(SEED);
+            for (int i = 0; i < 500_000; i++) {
+                out.emit("key " + random.nextInt(30_000), i % 3 == 0 ? "1" : Integer.toString(i));
+            }
+            lentThreads[0] = IdleCores.current().startedThreads();
+        };
+        List<SegmentWriter.Written> alone = sent(shape, JobLevel.CURRENT, 0, map);
+        List<SegmentWriter.Written> helped = sent(shape, JobLevel.CURRENT, 3, map);
+
+        assertTrue(lentThreads[0] > 0);
+        assertEquals(500_000, helped.get(0).rows() + helped.get(1).rows());
+        assertEquals(alone.get(0).digest(), helped.get(0).digest(), "seed " + SEED);
+        assertEquals(alone.get(1).digest(), helped.get(1).digest(), "seed " + SEED);
     }
 
     @Test
