@@ -18,9 +18,7 @@ public interface BatchHost {
     }
 
     /** The attempt's one cursor. */
-    default Cursor cursor() {
-        throw new UnsupportedOperationException();
-    }
+    Cursor cursor();
 
     /** Keeps the cursor's position for the report of a failure, which a mapper may catch and go on. */
     default void failed() {}
@@ -37,9 +35,7 @@ public interface BatchHost {
     default void progress() {}
 
     /** An existing directory for temporary files. */
-    default Path scratch() throws IOException {
-        throw new UnsupportedOperationException();
-    }
+    Path scratch() throws IOException;
 
     /** Counts a temporary file that was written because a table was full. */
     default void spilled(long bytes) {}
@@ -48,22 +44,16 @@ public interface BatchHost {
     default void reserve(long bytes) {}
 
     /** Takes the least memory of one more sort until the attempt ends, and returns what that sort may use. */
-    default DataSettings sortSettings() {
-        throw new UnsupportedOperationException();
-    }
+    DataSettings sortSettings();
 
     /** Charges the table of a shuffle, which attempts share, before it is loaded and again when its size is known. */
     default void pinTable(Shuffle shuffle, long bytes) {}
 
     /** The segments of all partitions of a shuffle, in an order that is the same for each attempt. */
-    default List<SegmentSource> allSegments(Shuffle shuffle) throws Exception {
-        throw new UnsupportedOperationException();
-    }
+    List<SegmentSource> allSegments(Shuffle shuffle) throws Exception;
 
     /** The table of an operator, which one attempt of the process loads for all. */
-    default <T> T shared(int operator, Class<T> type, Load<T> load) throws Exception {
-        throw new UnsupportedOperationException();
-    }
+    <T> T shared(int operator, Class<T> type, Load<T> load) throws Exception;
 
     /** Counts records that the steps have left for a shuffle, and that have passed no guarded emitter. */
     default void sent(long records) {}

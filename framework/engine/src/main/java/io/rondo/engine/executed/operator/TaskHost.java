@@ -13,17 +13,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * What an engine gives the operators of one attempt. Its methods are for the task's thread, unless they say otherwise.
- * The defaults suit steps that only map records, as on a sample: they ignore reports, and refuse all else.
- */
+/** What an engine gives the operators of one attempt. Its methods are for the task's thread, unless they say otherwise. */
 public interface TaskHost extends BatchHost {
     TaskContext context();
 
     /** Takes the task's chunks for a shuffle. */
-    default Scatter.Buckets send(Shuffle shuffle) {
-        throw new UnsupportedOperationException();
-    }
+    Scatter.Buckets send(Shuffle shuffle);
 
     /** The emitter of a shuffle's records as user code may get it: it refuses other threads, and keeps its first failure. */
     Emitter<Object, Object> guard(Shuffle shuffle, Emitter<Object, Object> encoding);
@@ -34,9 +29,7 @@ public interface TaskHost extends BatchHost {
     }
 
     /** Such an emitter for an output, in which the task leaves a file even if it emits nothing. */
-    default Emitter<Object, Object> write(int output) throws Exception {
-        throw new UnsupportedOperationException();
-    }
+    Emitter<Object, Object> write(int output) throws Exception;
 
     /**
      * Takes batches for an output whose emitter has been asked for, into the same file. Empty if the output takes only
@@ -47,24 +40,16 @@ public interface TaskHost extends BatchHost {
     }
 
     /** The task's partition of a shuffle. The host closes it. */
-    default Partition partition(Shuffle shuffle) throws Exception {
-        throw new UnsupportedOperationException();
-    }
+    Partition partition(Shuffle shuffle) throws Exception;
 
     /** The table of a lookup. */
-    default LookupTable table(Shuffle shuffle) throws Exception {
-        throw new UnsupportedOperationException();
-    }
+    LookupTable table(Shuffle shuffle) throws Exception;
 
     /** Takes the choice of a planning task. */
-    default void chose(byte[] choice) {
-        throw new UnsupportedOperationException();
-    }
+    void chose(byte[] choice);
 
     /** What a planning stage has chosen that the task's stage awaits. */
-    default byte[] choice(Stage planning) {
-        throw new UnsupportedOperationException();
-    }
+    byte[] choice(Stage planning);
 
     /** The local copies of the files that were given with {@code --files}, by name. */
     default Map<String, Path> files() {

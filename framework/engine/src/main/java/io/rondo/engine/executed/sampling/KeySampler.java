@@ -1,23 +1,17 @@
 package io.rondo.engine.executed.sampling;
 
-import io.rondo.api.Emitter;
-import io.rondo.api.TaskContext;
 import io.rondo.base.error.RondoException;
-import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.shuffle.KeyRanges;
 import io.rondo.engine.data.shuffle.KeySample;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.executed.io.SplitReader;
 import io.rondo.engine.executed.operator.SourceOperator;
-import io.rondo.engine.executed.operator.StrictEmitter;
-import io.rondo.engine.executed.operator.TaskHost;
 import io.rondo.engine.executed.task.Driver;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.RecordLimits;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.MissingClass;
 import io.rondo.engine.planned.job.RangeSampler;
-import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.planned.stage.JobSizes;
@@ -163,17 +157,6 @@ public final class KeySampler {
                     "input-unreadable", "The input " + reader.input() + " cannot be read: " + e.getMessage());
         } catch (IOException e) {
             throw RondoException.user("input-unreadable", "The input " + reader.input() + " cannot be read: " + e);
-        }
-    }
-
-    /** Collects the keys that steps send for a sample. These steps follow the inputs directly, so they need nothing else. */
-    private record SamplingHost(JobPlan plan, TaskContext context, KeySample sample) implements TaskHost {
-
-        /** Takes the keys itself, so no record is encoded. */
-        @Override
-        public Emitter<Object, Object> guard(Shuffle shuffle, Emitter<Object, Object> encoding) {
-            Codec<Object> keys = shuffle.format(plan).keys();
-            return new StrictEmitter<>((key, value) -> sample.add(key, keys));
         }
     }
 }

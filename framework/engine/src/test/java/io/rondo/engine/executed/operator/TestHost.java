@@ -3,8 +3,11 @@ package io.rondo.engine.executed.operator;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.resources.DataSettings;
+import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.segment.TestSegments;
+import io.rondo.engine.planned.physical.Shuffle;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** Gives operators a cursor and a scratch directory, and counts their spills. */
@@ -46,6 +49,16 @@ final class TestHost implements BatchHost {
     @Override
     public DataSettings sortSettings() {
         return TestSegments.settings(1 << 20, scratch());
+    }
+
+    @Override
+    public List<SegmentSource> allSegments(Shuffle shuffle) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public <T> T shared(int operator, Class<T> type, Load<T> load) {
+        throw new UnsupportedOperationException();
     }
 
     @Override
