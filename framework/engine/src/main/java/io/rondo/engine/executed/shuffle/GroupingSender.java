@@ -1,12 +1,12 @@
 package io.rondo.engine.executed.shuffle;
 
-import io.rondo.plan.cores.IdleCores;
-import io.rondo.plan.cores.Fork;
 import io.rondo.api.Emitter;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.engine.executed.table.Scatter;
+import io.rondo.plan.cores.Fork;
+import io.rondo.plan.cores.IdleCores;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.LongConsumer;
