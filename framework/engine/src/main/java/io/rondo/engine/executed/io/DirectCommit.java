@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * Commits a job's sinks from one process, for an engine without a journal. The engine calls {@link #reserve}, runs the
- * tasks, calls {@link #commit}, and closes it in any case. No step is repeated.
+ * tasks, calls {@link #prepare} and {@link #publish}, and closes it in any case. No step is repeated.
  */
 public final class DirectCommit implements AutoCloseable {
     /** As with a master, so that a sink can tell that its reservation is no repetition. */
@@ -35,17 +35,15 @@ public final class DirectCommit implements AutoCloseable {
         }
     }
 
-    /**
-     * Prepares the sinks, and publishes them. If one fails to publish, it and the later ones stay prepared, for a person
-     * to publish.
-     *
-     * @param receipts of each task's chosen attempt, as {@link TaskOutputs#prepare} returns them
-     */
-    public void commit(List<Map<Integer, String>> receipts) {
+    /** @param receipts of each task's chosen attempt, as {@link TaskOutputs#prepare} returns them */
+    public void prepare(List<Map<Integer, String>> receipts) {
         for (Participant participant : participants) {
             prepared.put(participant, participant.prepare(++call, receipts));
         }
+    }
 
+    /** Decides to commit. If a sink fails now, it and the later ones stay prepared, for a person to publish. */
+    public void publish() {
         committed = true;
         toClean.clear();
         for (Participant participant : participants) {
@@ -54,7 +52,7 @@ public final class DirectCommit implements AutoCloseable {
         }
     }
 
-    /** Cleans the sinks, all of them even if one fails. Before all are prepared, that aborts the job. */
+    /** Cleans the sinks, all of them even if one fails. Before {@link #publish}, that aborts the job. */
     @Override
     public void close() {
         Participant next = toClean.poll();

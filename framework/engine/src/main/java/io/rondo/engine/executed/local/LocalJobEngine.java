@@ -18,7 +18,6 @@ import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.planned.job.PathResolution;
-import io.rondo.engine.planned.stage.JobLimits;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.NoOutput;
 import io.rondo.plan.format.RecordLimit;
@@ -73,12 +72,11 @@ public final class LocalJobEngine implements LocalEngine {
                     job.overwrite() ? SaveMode.OVERWRITE : SaveMode.ERROR_IF_EXISTS));
             JobPlanner planner =
                     new JobPlanner(storages, new PathResolution(true), KeySampler::withRanges, job.checksOutputs());
-            long memory = (long) (Runtime.getRuntime().maxMemory() * JobLimits.DATA_SHARE_OF_HEAP);
             RecordLimit.Use limit = RecordLimits.use(request.settings());
             try (limit;
                     HeldResources held = new HeldResources();
-                    LocalRun run = new LocalRun(
-                            job, held.collect(() -> planner.plan(request, output -> {})), storages, memory)) {
+                    LocalRun run =
+                            new LocalRun(job, held.collect(() -> planner.plan(request, output -> {})), storages)) {
                 return use.apply(run);
             }
         }

@@ -28,6 +28,7 @@ import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.planned.physical.TaskNames;
+import io.rondo.engine.planned.stage.JobLimits;
 import io.rondo.engine.recorded.FailedAt;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -81,6 +82,10 @@ final class LocalRun implements AutoCloseable {
         void saw(OutputPlan<?, ?> output, Object key, Object value);
     }
 
+    LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Function<String, Storage> storages) {
+        this(job, planned, storages, (long) (Runtime.getRuntime().maxMemory() * JobLimits.DATA_SHARE_OF_HEAP));
+    }
+
     LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Function<String, Storage> storages, long memory) {
         this.job = job;
         this.planned = planned;
@@ -108,7 +113,11 @@ final class LocalRun implements AutoCloseable {
 
     /** Runs and commits the job. Exceptions of the user's code pass unchanged but for a {@link FailedAt}. */
     LocalEngine.Outcome run() throws Exception {
-        run(0, null, true);
+        withSinks(sinks -> {
+            runTasks(0, null);
+            sinks.prepare(receipts);
+            sinks.publish();
+        });
         return new LocalEngine.Outcome(files, counters);
     }
 
@@ -118,18 +127,19 @@ final class LocalRun implements AutoCloseable {
      * @param lostAttempts how many attempts of each task run before the one that counts
      */
     void rehearse(int lostAttempts, Witness witness) throws Exception {
-        run(lostAttempts, witness, false);
+        withSinks(sinks -> runTasks(lostAttempts, witness));
     }
 
-    private void run(int lostAttempts, Witness witness, boolean commits) throws Exception {
+    private interface Work {
+        void run(DirectCommit sinks) throws Exception;
+    }
+
+    private void withSinks(Work work) throws Exception {
         JobStorages.Use storages = JobStorages.use(common.storages());
         try (storages;
                 DirectCommit sinks = new DirectCommit(planned.plan(), name)) {
             sinks.reserve();
-            runTasks(lostAttempts, witness);
-            if (commits) {
-                sinks.commit(receipts);
-            }
+            work.run(sinks);
         } catch (ConnectorFailure e) {
             throw e.getCause() instanceof ConnectorRefusal refusal ? refusal.asIllegalPlan() : (Exception) e.getCause();
         }
