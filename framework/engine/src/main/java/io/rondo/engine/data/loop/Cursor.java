@@ -14,9 +14,7 @@ public final class Cursor {
         Object place(int row);
 
         /** The row's offset in its file or source, or {@link #BY_KEY}. */
-        default long offset(int row) {
-            return BY_KEY;
-        }
+        long offset(int row);
 
         /** The key that the row had when it was read, if that is a number; else {@link #BY_KEY}. */
         default long position(int row) {

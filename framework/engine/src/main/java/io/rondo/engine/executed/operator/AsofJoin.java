@@ -109,4 +109,9 @@ final class AsofJoin extends ObjectOperator implements Cursor.Origins {
     public Object place(int row) {
         return moments.decode(batch.key(row));
     }
+
+    @Override
+    public long offset(int row) {
+        return Cursor.BY_KEY;
+    }
 }

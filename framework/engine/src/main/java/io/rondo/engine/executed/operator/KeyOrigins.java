@@ -27,4 +27,9 @@ final class KeyOrigins implements Cursor.Origins {
     public Object place(int row) {
         return getter.get(row);
     }
+
+    @Override
+    public long offset(int row) {
+        return Cursor.BY_KEY;
+    }
 }

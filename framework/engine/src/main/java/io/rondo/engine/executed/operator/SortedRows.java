@@ -128,4 +128,9 @@ final class SortedRows implements Batch.Columns, Cursor.Origins {
         }
         return decoded;
     }
+
+    @Override
+    public long offset(int row) {
+        return Cursor.BY_KEY;
+    }
 }
