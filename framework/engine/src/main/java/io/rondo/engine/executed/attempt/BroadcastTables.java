@@ -1,7 +1,6 @@
 package io.rondo.engine.executed.attempt;
 
 import io.rondo.engine.executed.operator.BatchHost;
-import io.rondo.engine.executed.operator.Unchecked;
 import io.rondo.engine.executed.resources.AttemptTimer.Work;
 import io.rondo.engine.executed.table.ParallelWork;
 import io.rondo.plan.cores.IdleCores;
@@ -139,8 +138,10 @@ final class BroadcastTables {
             if (pieces > 0) {
                 done.join();
             }
-            if (failure != null) {
-                throw Unchecked.rethrow(failure);
+            if (failure instanceof Error error) {
+                throw error;
+            } else if (failure != null) {
+                throw (RuntimeException) failure;
             }
         }
     }

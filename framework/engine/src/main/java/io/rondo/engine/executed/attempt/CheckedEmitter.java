@@ -9,7 +9,6 @@ import io.rondo.engine.data.codec.Pair;
 import io.rondo.engine.data.disk.Interrupts;
 import io.rondo.engine.data.shuffle.EncodedKey;
 import io.rondo.engine.executed.io.RefusedDirectory;
-import io.rondo.engine.executed.operator.Unchecked;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.recorded.Advice;
@@ -33,7 +32,7 @@ public final class CheckedEmitter<K, V> implements Emitter<K, V> {
     private final boolean anyThread;
     /** True while a record is being written, after a failure, and after the {@link #end}. */
     private boolean writing;
-
+    /** A RuntimeException or an Error. */
     private Throwable failure;
 
     private long records;
@@ -180,8 +179,12 @@ public final class CheckedEmitter<K, V> implements Emitter<K, V> {
     /** Throws the first failure, if there is one. */
     public void check() {
         attempt.checkThreads();
-        if (failure != null) {
-            throw Unchecked.rethrow(failure);
+        Throwable first = failure;
+        if (first instanceof Error error) {
+            throw error;
+        }
+        if (first != null) {
+            throw (RuntimeException) first;
         }
     }
 

@@ -38,7 +38,9 @@ public interface SplitReader extends RecordReader<Object, Object> {
      * Opens the next slice, and returns its reader if that has batches of this class. After null, {@link #next} gives
      * the records that are left.
      */
-    BatchReader nextInBatches(Class<?> rowClass) throws Exception;
+    default BatchReader nextInBatches(Class<?> rowClass) throws Exception {
+        return null;
+    }
 
     /** As in {@link io.rondo.engine.data.batch.SkippingReader}, for the readers that are. */
     void skipOutside(Ranges ranges);

@@ -7,7 +7,6 @@ import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.executed.table.TextKeys;
-import io.rondo.engine.planned.physical.Layout;
 import java.io.IOException;
 import java.util.Arrays;
 
@@ -62,11 +61,6 @@ record Batch(int[] rows, int count, Columns keys, Columns values, Cursor.Origins
         return columns(values, shape);
     }
 
-    /** Its keys, none of them compact, and its values side by side. */
-    Column[] columns(Layout layout) throws IOException {
-        return Schema.concat(keys(layout.keys()), values(layout.values()));
-    }
-
     /** The value of one row, for a failure. */
     Object value(Shape shape, int row) throws IOException {
         RowGetter getter = shape.getter();
@@ -109,8 +103,8 @@ record Batch(int[] rows, int count, Columns keys, Columns values, Cursor.Origins
     }
 
     /** Its keys get the shape of {@link Shape#ofPair}. */
-    Batch withPairsAsKeys(Layout layout) throws IOException {
-        Column[] both = columns(layout);
+    Batch withPairsAsKeys(Shape key, Shape value) throws IOException {
+        Column[] both = Schema.concat(keys(key), values(value));
         Arrays.setAll(both, i -> both[i] == null ? NO_NULL_RECORDS : both[i]);
         return withKeys(both);
     }

@@ -108,11 +108,15 @@ final class BucketJoin extends ChunkReceiver {
             this.rows = new ColumnBuffer(schema.width(), Column.BATCH_ROWS);
         }
 
+        void add(ByteView chunk) {
+            host.progress();
+            chunks.decode(chunk, rows);
+        }
+
         /** Adds a chunk, and returns whether the rows are now too many. */
         boolean fills(ByteView chunk) {
-            host.progress();
             int before = rows.size();
-            chunks.decode(chunk, rows);
+            add(chunk);
             bytes += schema.weigh(rows.columns(), before, rows.size())
                     + (long) JoinTable.ROW_OVERHEAD * (rows.size() - before);
             return bytes > maxBytes;

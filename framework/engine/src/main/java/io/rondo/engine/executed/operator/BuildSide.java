@@ -79,11 +79,15 @@ final class BuildSide {
         return rows;
     }
 
+    private static Column[] columns(Batch batch, Layout layout) throws IOException {
+        return Schema.concat(batch.keys(layout.keys()), batch.values(layout.values()));
+    }
+
     private static ColumnBuffer ofRecords(
             Layout layout, List<SegmentSource> segments, ShuffleFormat format, BatchHost host) throws Exception {
         ColumnBuffer rows = new ColumnBuffer(Schema.of(layout).width(), Column.BATCH_ROWS);
         Collector collector =
-                new Collector(layout, host, batch -> rows.append(batch.columns(layout), batch.rows(), batch.count()));
+                new Collector(layout, host, batch -> rows.append(columns(batch, layout), batch.rows(), batch.count()));
         Emitter<Object, Object> out = collector.input();
 
         ByteInput in = new ByteInput();
@@ -113,7 +117,7 @@ final class BuildSide {
 
         @Override
         public void accept(Batch batch) throws IOException {
-            Column[] columns = batch.columns(layout);
+            Column[] columns = columns(batch, layout);
             for (int i = 0; i < batch.count() && bytes - headers <= limit; i++) {
                 bytes += schema.weigh(columns, batch.rows()[i], batch.rows()[i] + 1) + JoinTable.ROW_OVERHEAD;
                 headers += schema.weighStringHeaders(columns, batch.rows()[i]);

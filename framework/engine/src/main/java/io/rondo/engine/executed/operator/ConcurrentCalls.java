@@ -3,7 +3,6 @@ package io.rondo.engine.executed.operator;
 import io.rondo.api.CurrentTask;
 import io.rondo.api.Emitter;
 import io.rondo.api.Function1;
-import io.rondo.engine.data.disk.Interrupts;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.recorded.graph.Form;
 import java.util.ArrayDeque;
@@ -158,6 +157,8 @@ final class ConcurrentCalls extends ObjectOperator {
                 }
             }
         }
-        Interrupts.restore(interrupted);
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

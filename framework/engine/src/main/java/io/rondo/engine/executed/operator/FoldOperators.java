@@ -17,7 +17,7 @@ final class FoldOperators {
 
     private FoldOperators() {}
 
-    static Fold fold(OperatorContext context) {
+    private static Fold fold(OperatorContext context) {
         PlanNode node = context.node();
         Step start =
                 context.plan().steps().get(node.table().orElseThrow().values().step());
@@ -33,7 +33,7 @@ final class FoldOperators {
     static BatchOperator pairsAsKeys(OperatorContext context) {
         Layout in = context.input();
         BatchOperator next = context.batches();
-        return batch -> next.accept(batch.withPairsAsKeys(in));
+        return batch -> next.accept(batch.withPairsAsKeys(in.keys(), in.values()));
     }
 
     static BatchOperator partialFold(OperatorContext context) {
@@ -52,6 +52,12 @@ final class FoldOperators {
                 context.plan().binding().spills(),
                 context.host(),
                 context.batches());
+    }
+
+    static BatchOperator aggregateResults(OperatorContext context) {
+        boolean passesKeys = context.task().graph().physical().version() >= FoldResults.KEYS_PASS_SINCE_LEVEL;
+        return new FoldResults(
+                fold(context).columnar(), context.output(), passesKeys, context.cursor(), context.batches());
     }
 
     static BatchOperator topResults(OperatorContext context) {

@@ -19,7 +19,7 @@ import java.util.List;
 /** Makes the results of an aggregation of the states that {@link FoldedRows} gives. */
 final class FoldResults implements BatchOperator {
     /** Texts that pass a function by stay compact, so a later shuffle has other bytes. */
-    private static final int KEYS_PASS_SINCE_LEVEL = 8;
+    static final int KEYS_PASS_SINCE_LEVEL = 8;
 
     private final Cursor cursor;
     private final BatchOperator next;
@@ -33,12 +33,9 @@ final class FoldResults implements BatchOperator {
 
     private record Part(RowGetter states, MapLoop finish, Results results) {}
 
-    FoldResults(OperatorContext context) {
-        Columnar columnar = FoldOperators.fold(context).columnar();
-        Layout layout = context.output();
-        boolean passesKeys = context.task().graph().physical().version() >= KEYS_PASS_SINCE_LEVEL;
-        this.cursor = context.cursor();
-        this.next = context.batches();
+    FoldResults(Columnar columnar, Layout layout, boolean passesKeys, Cursor cursor, BatchOperator next) {
+        this.cursor = cursor;
+        this.next = next;
         this.results = Results.of(layout.values());
         List<Shape> types = new ArrayList<>();
         for (Columnar.Part part : columnar.parts()) {

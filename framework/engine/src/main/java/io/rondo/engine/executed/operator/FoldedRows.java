@@ -4,6 +4,7 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.table.GroupTable;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The groups of a {@link GroupTable} as batches, whose values are the states of all parts side by side. */
@@ -28,8 +29,15 @@ final class FoldedRows {
 
     /** The columns of one part's states in such a batch. */
     static Column[] states(Batch batch, List<Shape> states, int part) throws Exception {
-        int first = states.subList(0, part).stream().mapToInt(Shape::width).sum();
-        return batch.withValuesFrom(first).values(states.get(part));
+        int first = 0;
+        for (Shape before : states.subList(0, part)) {
+            first += before.width();
+        }
+        Column[] columns = new Column[states.get(part).width()];
+        for (int i = 0; i < columns.length; i++) {
+            columns[i] = batch.values().get(first + i, batch.rows(), batch.count());
+        }
+        return columns;
     }
 
     /** Gives each row as one array of its parts' objects, which it uses again. */
@@ -38,7 +46,9 @@ final class FoldedRows {
         private final Object[] objects;
 
         Parts(List<Shape> shapes) {
-            this.getters = shapes.stream().map(Shape::getter).toArray(RowGetter[]::new);
+            List<RowGetter> all = new ArrayList<>();
+            shapes.forEach(shape -> all.add(shape.getter()));
+            this.getters = all.toArray(new RowGetter[0]);
             this.objects = new Object[getters.length];
         }
 

@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.operator;
 
+import io.rondo.engine.executed.shuffle.ReduceInput;
 import io.rondo.engine.executed.table.JoinTable;
 import io.rondo.engine.executed.table.KeyFilter;
 import io.rondo.engine.planned.physical.JoinLayout;
@@ -15,7 +16,7 @@ import java.util.Optional;
 final class JoinOperators {
     private JoinOperators() {}
 
-    static Action.Join join(OperatorContext context) {
+    private static Action.Join join(OperatorContext context) {
         Action.Join join = context.action(Action.Join.class);
         return context.node().exchanged() ? join.swapped() : join;
     }
@@ -84,5 +85,15 @@ final class JoinOperators {
                         threads -> BuildSide.load(context, join(context).type(), threads));
         context.host().pinTable(context.shuffle(), table.bytes());
         return table;
+    }
+
+    static Operator mergeJoin(OperatorContext context) throws Exception {
+        return new MergeJoin(
+                join(context),
+                new ReduceInput<>(
+                        context.host().partition(context.shuffle()),
+                        context.shuffle().encoded()),
+                context.host(),
+                context.objects());
     }
 }

@@ -6,7 +6,6 @@ import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.shuffle.Groups;
-import io.rondo.engine.executed.shuffle.ReduceInput;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JoinType;
 import io.rondo.plan.bytes.ByteOutput;
@@ -38,17 +37,16 @@ final class MergeJoin extends ObjectOperator {
     /** Whether the last left record has a match. */
     private boolean found;
 
-    MergeJoin(OperatorContext context) throws Exception {
-        Action.Join join = JoinOperators.join(context);
+    MergeJoin(Action.Join join, Groups<ByteView, ByteView> right, TaskHost host, Emitter<Object, Object> out)
+            throws IOException {
         this.type = join.type();
         this.matchesNull = join.matchesNull();
         this.function = join.function();
         this.keys = join.left().keys();
         this.copyLeft = Copies.of(join.leftType());
-        this.host = context.host();
-        this.right = new ReduceInput<>(
-                host.partition(context.shuffle()), context.shuffle().encoded());
-        this.out = context.objects();
+        this.right = right;
+        this.host = host;
+        this.out = out;
         this.leftValues = new ValueBuffer(join.left().values(), host.scratch());
         this.rightValues = new ValueBuffer(join.right().values(), host.scratch());
         this.hasRight = right.nextGroup();

@@ -68,6 +68,10 @@ record NarrowSteps(Cursor cursor, LentCalls lent) {
         }
     }
 
+    BatchOperator filter(Function1<Object, Object> test, Shape values, BatchOperator next) {
+        return filter(test, values, false, next);
+    }
+
     /** @param stops whether a batch ends at its first row that does not pass */
     BatchOperator filter(Function1<Object, Object> test, Shape values, boolean stops, BatchOperator next) {
         Shape read = readUnlessThrown(test, values);

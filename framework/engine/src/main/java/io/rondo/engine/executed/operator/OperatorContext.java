@@ -30,7 +30,7 @@ public final class OperatorContext implements Closeable {
     private final Task task;
     private final PlanNode node;
     private final List<OperatorContext> consumers;
-    private final Operator operator;
+    private Operator operator;
     private long rowsInBatches;
 
     /** Null unless the node's mapper or reducer needs one. */
@@ -53,12 +53,17 @@ public final class OperatorContext implements Closeable {
         }
     }
 
-    /** Makes the operator of a node, whose consumers have been made. */
-    public OperatorContext(Task task, PlanNode node, List<OperatorContext> consumers) throws Exception {
+    private OperatorContext(Task task, PlanNode node, List<OperatorContext> consumers) {
         this.task = task;
         this.node = node;
         this.consumers = consumers;
-        this.operator = Operators.create(this);
+    }
+
+    /** Makes the operator of a node, whose consumers have been made. */
+    public static OperatorContext create(Task task, PlanNode node, List<OperatorContext> consumers) throws Exception {
+        OperatorContext context = new OperatorContext(task, node, consumers);
+        context.operator = Operators.create(context);
+        return context;
     }
 
     public Operator operator() {

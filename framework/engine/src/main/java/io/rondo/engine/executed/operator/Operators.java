@@ -42,7 +42,7 @@ public final class Operators {
             case PAIRS_AS_KEYS -> FoldOperators.pairsAsKeys(context);
             case PARTIAL_FOLD -> FoldOperators.partialFold(context);
             case FINAL_FOLD -> FoldOperators.finalFold(context);
-            case AGGREGATE_RESULTS -> new FoldResults(context);
+            case AGGREGATE_RESULTS -> FoldOperators.aggregateResults(context);
             case TOP_RESULTS -> FoldOperators.topResults(context);
             case KEYS_AS_VALUES -> FoldOperators.keysAsValues(context);
             case KEYS_AS_PAIRS -> FoldOperators.keysAsPairs(context);
@@ -52,7 +52,7 @@ public final class Operators {
             case BUCKET_JOIN -> JoinOperators.bucketJoin(context);
             case BROADCAST_JOIN -> JoinOperators.broadcastJoin(context);
             case BROADCAST_JOIN_TO_OBJECTS -> JoinOperators.broadcastJoinToObjects(context);
-            case MERGE_JOIN -> new MergeJoin(context);
+            case MERGE_JOIN -> JoinOperators.mergeJoin(context);
 
             case HOLD -> hold(context);
             case RELEASE -> new MapperOperator(context, Pair::unpack, Action.Code.CHANGES_KEYS);
@@ -106,7 +106,7 @@ public final class Operators {
             return new CheckOperator(check, context.input().values(), context.cursor());
         }
         Function1<Object, Object> test = context.form(Form.Filter.class).test();
-        return context.loopsOfFunction().filter(test, context.input().values(), false, context.batches());
+        return context.loopsOfFunction().filter(test, context.input().values(), context.batches());
     }
 
     private static Operator keyBy(OperatorContext context) {

@@ -19,10 +19,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -39,20 +39,27 @@ public final class ScratchValues implements Closeable {
 
     private final BatchHost host;
     private final long maxBytes;
-
-    /** How many of its segments each file has left. */
-    private final Map<PagedBytes, Integer> files = new HashMap<>();
+    private final Set<SharedFile> files = new HashSet<>();
 
     /** Null until the first spill. */
     private Encoder encoder;
 
     /** The file that takes further spills; null if all have been sealed. */
-    private PagedBytes unsealed;
+    private SharedFile unsealed;
 
     /** Null until the first sort. */
     private DataSettings sorting;
 
-    private record Segment(PagedBytes file, SegmentSource source) {}
+    private static final class SharedFile {
+        final PagedBytes bytes;
+        int segments;
+
+        SharedFile(PagedBytes bytes) {
+            this.bytes = bytes;
+        }
+    }
+
+    private record Segment(SharedFile file, SegmentSource source) {}
 
     ScratchValues(BatchHost host, long maxBytes, Spills spills) {
         this.host = host;
@@ -98,16 +105,17 @@ public final class ScratchValues implements Closeable {
             host.reserve(maxBytes);
         }
         if (unsealed == null) {
-            unsealed = PagedBytes.onDisk(host.scratch());
+            unsealed = new SharedFile(PagedBytes.onDisk(host.scratch()));
+            files.add(unsealed);
         }
-        files.merge(unsealed, 1, Integer::sum);
-        return new Segment(unsealed, encoder.write(values, unsealed));
+        unsealed.segments++;
+        return new Segment(unsealed, encoder.write(values, unsealed.bytes));
     }
 
     private List<SegmentSource> readable(List<Segment> segments) throws IOException {
         if (unsealed != null) {
-            unsealed.seal();
-            host.spilled(unsealed.length());
+            unsealed.bytes.seal();
+            host.spilled(unsealed.bytes.length());
             unsealed = null;
         }
         return segments.stream().map(Segment::source).toList();
@@ -172,9 +180,9 @@ public final class ScratchValues implements Closeable {
         public void delete() {
             try {
                 for (Segment segment : segments) {
-                    if (files.merge(segment.file, -1, Integer::sum) == 0 && segment.file != unsealed) {
+                    if (--segment.file.segments == 0 && segment.file != unsealed) {
                         files.remove(segment.file);
-                        segment.file.close();
+                        segment.file.bytes.close();
                     }
                 }
                 segments.clear();
@@ -188,7 +196,7 @@ public final class ScratchValues implements Closeable {
     @Override
     public void close() {
         try (Closer all = new Closer()) {
-            files.keySet().forEach(all::add);
+            files.forEach(file -> all.add(file.bytes));
             files.clear();
         }
     }

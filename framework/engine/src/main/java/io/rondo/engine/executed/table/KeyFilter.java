@@ -56,6 +56,7 @@ public final class KeyFilter {
         private final Shape shape;
         private final Chunks chunks;
         private final ColumnBuffer keys;
+        private final int[] rows = new int[Column.BATCH_ROWS];
         private final long[] hashes = new long[Column.BATCH_ROWS];
         private final long[] words = new long[MAX_WORDS];
         private long added;
@@ -64,12 +65,13 @@ public final class KeyFilter {
             this.shape = shape;
             this.chunks = new Chunks(new Schema(List.of(shape)));
             this.keys = new ColumnBuffer(shape.width(), Column.BATCH_ROWS);
+            Arrays.setAll(rows, row -> row);
         }
 
         public void add(ByteView chunk) {
             keys.clear();
             chunks.decode(chunk, keys);
-            KeyHashes.SHARED.hash(shape, keys.columns, Column.ALL_ROWS, keys.size(), hashes);
+            KeyHashes.SHARED.hash(shape, keys.columns, rows, keys.size(), hashes);
             for (int i = 0; i < keys.size(); i++) {
                 words[(int) hashes[i] & (MAX_WORDS - 1)] |= bitsOf(hashes[i]);
             }

@@ -69,11 +69,13 @@ public final class Driver implements Closeable {
     }
 
     private void create(PlanNode node) throws Exception {
-        List<OperatorContext> consumers = node.consumers().stream()
-                .filter(operators::containsKey)
-                .map(operators::get)
-                .toList();
-        operators.put(node.id(), new OperatorContext(task, node, consumers));
+        List<OperatorContext> consumers = new ArrayList<>();
+        for (int id : node.consumers()) {
+            if (operators.containsKey(id)) {
+                consumers.add(operators.get(id));
+            }
+        }
+        operators.put(node.id(), OperatorContext.create(task, node, consumers));
         task.host().dropForeignInterrupt();
     }
 
@@ -149,7 +151,9 @@ public final class Driver implements Closeable {
     }
 
     private void check() {
-        task.checks().forEach(Runnable::run);
+        for (Runnable check : task.checks()) {
+            check.run();
+        }
     }
 
     /** The rows that each operator has taken, under names such as {@code 2 filter}, in the order of the plan. */
