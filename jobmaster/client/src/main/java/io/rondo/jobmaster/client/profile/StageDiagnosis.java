@@ -61,13 +61,20 @@ record StageDiagnosis(StageProfile stage, StageSpec spec, double slots) {
         return Stream.of(
                         stuck(),
                         slowWorker(),
-                        skew.or(this::onlyPartition).or(this::outlier),
+                        skew.or(this::onlyPartition),
+                        skew.isPresent() && largestIsLongest() ? Optional.<Finding>empty() : outlier(),
                         idleCores(),
                         smallFiles().or(this::tinyTasks),
                         spilling(),
                         waste())
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private boolean largestIsLongest() {
+        return stage.largest()
+                .map(task -> task.attempt().task())
+                .equals(stage.longest().map(task -> task.attempt().task()));
     }
 
     private Optional<Finding> found(Cause cause, double millis, String evidence, String advice) {

@@ -196,6 +196,15 @@ class DiagnosisTest {
     }
 
     @Test
+    void aQuickTaskWithManyRecordsDoesNotHideASlowOne() {
+        List<Cost> first = List.of(new Cost(5, 120_000_000), new Cost(50_000, 17_000_000));
+        PlayedJob job = new PlayedJob(4, 8)
+                .run(MAP, 4, (task, worker) -> new Cost(500, SPLIT))
+                .run(REDUCE, 4, (task, worker) -> task < 2 ? first.get(task) : new Cost(50, 17_000_000));
+        assertEquals(List.of(Cause.SLOW_TASK, Cause.LARGE_PARTITION), causes(job, JobState.SUCCEEDED));
+    }
+
+    @Test
     void skewInAMinorStageIsNotNamed() {
         assertHealthy(new PlayedJob(4, 4)
                 .run(MAP, 4, (task, worker) -> new Cost(600_000, SPLIT))
