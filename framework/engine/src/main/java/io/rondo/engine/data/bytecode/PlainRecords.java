@@ -28,6 +28,8 @@ public final class PlainRecords {
         }
     });
 
+    private static final ClassValue<Boolean> PLAIN_ACCESSORS = new ByClass<>(PlainRecords::accessorsOnlyReturn);
+
     private PlainRecords() {}
 
     /**
@@ -51,6 +53,10 @@ public final class PlainRecords {
 
     /** Whether this is a record whose accessors only return their fields, whatever its constructor does. */
     public static boolean hasPlainAccessors(Class<?> type) {
+        return PLAIN_ACCESSORS.get(type);
+    }
+
+    private static boolean accessorsOnlyReturn(Class<?> type) {
         Optional<ClassFile> file = type.isRecord() ? ClassFile.of(type) : Optional.empty();
         if (file.isEmpty()) {
             return false;

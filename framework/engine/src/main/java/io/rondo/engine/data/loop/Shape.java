@@ -1,14 +1,15 @@
 package io.rondo.engine.data.loop;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.bytecode.Beans;
 import io.rondo.engine.data.bytecode.ByClass;
-import io.rondo.engine.data.bytecode.Component;
 import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Pair;
+import java.lang.reflect.RecordComponent;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -105,7 +106,13 @@ public final class Shape {
             return Optional.empty();
         }
         List<Class<?>> columns = new ArrayList<>();
-        Component.allOf(record).forEach(component -> columns.add(component.type()));
+        if (record.isRecord()) { // its generic types may name classes that are missing
+            for (RecordComponent component : record.getRecordComponents()) {
+                columns.add(component.getType());
+            }
+        } else {
+            Beans.properties(record).forEach(property -> columns.add(property.type()));
+        }
         columns.add(boolean.class);
         return Optional.of(new Shape(record, true, List.copyOf(columns), first(columns.size() - 1)));
     }

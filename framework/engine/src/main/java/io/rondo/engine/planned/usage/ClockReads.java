@@ -134,9 +134,13 @@ public final class ClockReads {
 
     /** Whether only the year or the month is used, which all tasks almost always agree on. */
     private boolean isCoarse(Callee method, MethodInsnNode call) {
-        ValueUses uses = calls.usesIn(method);
-        return call.owner.matches("java/time/Year(Month)?")
-                || givesOnlyYearOrMonth(uses, resultsOf(uses, call), MAX_CHAINED_CALLS);
+        try {
+            ValueUses uses = calls.usesIn(method);
+            return call.owner.matches("java/time/Year(Month)?")
+                    || givesOnlyYearOrMonth(uses, resultsOf(uses, call), MAX_CHAINED_CALLS);
+        } catch (UnknownCode unreadable) {
+            return false;
+        }
     }
 
     /** Follows a time through calls such as {@code minusMonths}, which make another time of it. */
