@@ -64,7 +64,12 @@ final class Senders {
                 context.task().graph().physical().version(),
                 Math.min(MAX_BLOCK_BYTES, 2 * allowed(context)),
                 context.host()::reserve);
-        return new SinkOperator(context.host().guard(context.shuffle(), grouping), grouping::finish);
+        return new SinkOperator(context.host().guard(context.shuffle(), grouping), grouping::finish) {
+            @Override
+            public void close() {
+                grouping.stop();
+            }
+        };
     }
 
     private static long allowed(OperatorContext context) {

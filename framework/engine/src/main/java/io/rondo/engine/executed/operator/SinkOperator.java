@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /** Ends a branch of a task: gives its records to the host, for a shuffle or an output. */
-final class SinkOperator extends ObjectOperator {
+class SinkOperator extends ObjectOperator {
     private Emitter<Object, Object> out;
 
     private final Runnable flush;

@@ -18,7 +18,7 @@ import java.util.List;
 
 /**
  * Groups a block of a sender's records, so that each key crosses the shuffle once, with its values side by side as
- * {@linkplain FlatRows#withLists lists}. For one thread.
+ * {@linkplain FlatRows#withLists lists}. For one thread at a time.
  *
  * <p>A hash table numbers the keys in the order of their arrival, and a log has each record's value and the number of its
  * key. When the block is sent, a counting sort moves each value to its key's place. The values of a key keep their order.

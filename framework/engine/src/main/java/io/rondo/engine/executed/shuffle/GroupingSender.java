@@ -103,7 +103,7 @@ public final class GroupingSender<K, V> implements Emitter<K, V> {
             rows.send(piece);
             return;
         } else if (block == null) {
-            account.accept(blockBytes);
+            account.accept(blockBytes + 3L * PIECE_BYTES); // with the second piece and its spans
             block = new GroupedBlock(shape, flat, blockBytes, countsRuns);
         }
         IdleCores cores = IdleCores.current();
@@ -143,5 +143,12 @@ public final class GroupingSender<K, V> implements Emitter<K, V> {
         }
         rows.flush();
         rows.send(piece);
+    }
+
+    /** Makes sure that no lent thread works for it any more, also after a failure. */
+    public void stop() {
+        if (adding != null) {
+            adding.cancel();
+        }
     }
 }
