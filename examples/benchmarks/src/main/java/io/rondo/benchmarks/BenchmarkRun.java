@@ -35,7 +35,7 @@ final class BenchmarkRun {
         this.tpch = new TpchTable(directory, systems, options.scale());
         this.table = new BenchmarkTable(options, systems, tpch);
         this.runner = new RowRunner(directory, options.runs(), options.peerRuns(), kept);
-        this.report = new BenchmarkReport(options.page());
+        this.report = new BenchmarkReport(options.page(), options.scale());
     }
 
     /** Returns whether all rows ran and all results were equal. A row that fails does not stop the others. */

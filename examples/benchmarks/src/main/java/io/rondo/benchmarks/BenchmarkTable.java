@@ -134,7 +134,7 @@ final class BenchmarkTable {
         Path input = inputs.text(1_000_000);
         return new BenchmarkRow(
                 "warm",
-                "Word count of 1 MB from a long-lived client, after fifty runs on the same cluster.",
+                "**Warm:** word count of 1 MB from a long-lived client, after fifty runs on the same cluster.",
                 false,
                 List.of(systems.rondoCluster("Rondo, live client", 100, "WordCount", "put:" + input, "OUTPUT")));
     }

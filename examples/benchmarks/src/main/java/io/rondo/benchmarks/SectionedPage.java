@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A Markdown file in which one section can be replaced. A section runs from its heading to the next one. */
+/** A Markdown file in which a benchmark has a section, lines in its group's table or, without figures, an item of a list. */
 final class SectionedPage {
     private final Path file;
 
@@ -19,18 +19,35 @@ final class SectionedPage {
         return Files.exists(file) ? Files.readString(file) : "";
     }
 
-    /** Replaces the text below a heading, or appends the section if the page lacks it. */
-    void put(String heading, String body) throws IOException {
-        String page = text();
-        Matcher old = section(heading).matcher(page);
-        String changed = old.find()
-                ? page.substring(0, old.start(1)) + "\n" + body.strip() + "\n\n" + page.substring(old.end(1))
-                : page.stripTrailing() + "\n\n## " + heading + "\n\n" + body;
+    /** Replaces a benchmark's section, or adds it to the end of its group. */
+    void putSection(String group, String name, String body) throws IOException {
+        String old = "(?ms)^(### " + Pattern.quote(name) + "\n.*?)(?=^#+ |\\z)";
+        String endOfGroup = "(?ms)^## " + Pattern.quote(group) + "\n.*?()(?=^## |\\z)";
+        put(name, "### " + name + "\n\n" + body.strip() + "\n\n", old, endOfGroup, "## " + group + "\n\n");
+    }
+
+    /** Replaces a benchmark's lines, or adds them to its group's table. They get a first column, for the caption. */
+    void putLines(String group, String name, String caption, String header, String lines) throws IOException {
+        String own = "| " + anchor(name) + caption.strip().replace('\n', ' ') + " " + lines.replace("\n|", "\n| |");
+        String old = "(?m)^(\\| " + Pattern.quote(anchor(name)) + ".*\n(?:\\| \\|.*\n)*)";
+        String endOfTable = "(?m)^## " + Pattern.quote(group) + "\n(?:(?![#|]).*\n)*(?:\\|.*\n)+()";
+        put(name, own, old, endOfTable, "## " + group + "\n\n| Benchmark " + header.replace("\n|", "\n|---|"));
+    }
+
+    /** Replaces what {@code old} captures, or else what {@code fresh} does. If neither matches, begins a group with {@code opening}. */
+    private void put(String name, String own, String old, String fresh, String opening) throws IOException {
+        String item = "(?m)^- " + Pattern.quote(anchor(name)) + ".*\n";
+        String page = text().replaceFirst(item, "").strip() + "\n\n";
+        Matcher place = Pattern.compile(old).matcher(page);
+        String changed =
+                place.find() || place.usePattern(Pattern.compile(fresh)).find(0)
+                        ? page.substring(0, place.start(1)) + own + page.substring(place.end(1))
+                        : page + opening + own;
         Files.createDirectories(file.toAbsolutePath().getParent());
         Files.writeString(file, changed.strip() + "\n");
     }
 
-    private static Pattern section(String heading) {
-        return Pattern.compile("(?ms)^#+ " + Pattern.quote(heading) + "\n(.*?)(?=^#+ |\\z)");
+    private static String anchor(String name) {
+        return "<a id=\"" + name + "\"></a>";
     }
 }

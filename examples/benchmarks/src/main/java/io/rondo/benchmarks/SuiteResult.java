@@ -62,7 +62,7 @@ final class SuiteResult {
                 .orElseThrow();
     }
 
-    /** Ratios cover the queries that both systems ran. */
+    /** A ratio is a system's time divided by the first's, and covers the queries that both systems ran. */
     String table() {
         StringBuilder text = new StringBuilder(line("Query, seconds", system -> system));
         text.append("|---".repeat(columns.size() + 1)).append("|\n");
@@ -78,23 +78,22 @@ final class SuiteResult {
         }));
         String first = columns.keySet().iterator().next();
         if (columns.size() > 1) {
-            text.append(line(first + " ÷ column", system -> system.equals(first) ? "" : ratio(first, system)));
-            text.append(line("Highest ratio", system -> system.equals(first) ? "" : worst(first, system)));
+            text.append(line("Time ÷ " + first + "'s", system -> system.equals(first) ? "" : ratio(system, first)));
+            text.append(line("Lowest ratio", system -> system.equals(first) ? "" : lowest(system, first)));
         }
         return text.append(line("Most memory", system -> BenchmarkReport.size(peakBytes(system))))
                 .toString();
     }
 
-    /** Compares each variant of Rondo with the first column, and with the same variant of another system. */
+    /** Compares each variant of Rondo with the first column, and another system with the same variant of Rondo. */
     String ratios() {
         StringBuilder text = new StringBuilder("| Comparison | Time | Memory |\n|---|---|---|\n");
         String first = columns.keySet().iterator().next();
         for (String system : columns.keySet()) {
-            String ours = system.startsWith("Rondo") ? system : system.replaceFirst("[^,]*", "Rondo");
-            String other = ours.equals(system) ? first : system;
-            if (!ours.equals(first) && columns.containsKey(ours)) {
+            String base = system.startsWith("Rondo") ? first : system.replaceFirst("[^,]*", "Rondo");
+            if (!system.equals(first) && columns.containsKey(base)) {
                 text.append("| %s ÷ %s | %s | %s |\n"
-                        .formatted(ours, other, ratio(ours, other), number(peakBytes(ours) / peakBytes(other))));
+                        .formatted(system, base, ratio(system, base), number(peakBytes(system) / peakBytes(base))));
             }
         }
         return text.toString();
@@ -104,20 +103,20 @@ final class SuiteResult {
         return columns.keySet().stream().map(cell).collect(Collectors.joining(" | ", "| " + title + " | ", " |\n"));
     }
 
-    private String ratio(String first, String other) {
-        double divisor = sum(columns.get(other), columns.get(first));
-        return divisor == 0 ? "" : number(sum(columns.get(first), columns.get(other)) / divisor);
+    private String ratio(String system, String base) {
+        double divisor = sum(columns.get(base), columns.get(system));
+        return divisor == 0 ? "" : number(sum(columns.get(system), columns.get(base)) / divisor);
     }
 
-    private String worst(String first, String other) {
-        Map<Integer, Cell> ours = columns.get(first);
-        return columns.get(other).entrySet().stream()
+    private String lowest(String system, String base) {
+        Map<Integer, Cell> ours = columns.get(base);
+        return columns.get(system).entrySet().stream()
                 .filter(theirs -> ours.containsKey(theirs.getKey()))
                 .map(theirs -> Map.entry(
                         theirs.getKey(),
-                        ours.get(theirs.getKey()).seconds() / theirs.getValue().seconds()))
-                .max(Map.Entry.comparingByValue())
-                .map(worst -> number(worst.getValue()) + " (query " + worst.getKey() + ")")
+                        theirs.getValue().seconds() / ours.get(theirs.getKey()).seconds()))
+                .min(Map.Entry.comparingByValue())
+                .map(lowest -> number(lowest.getValue()) + " (query " + lowest.getKey() + ")")
                 .orElse("");
     }
 
@@ -129,7 +128,7 @@ final class SuiteResult {
                 .sum();
     }
 
-    private static String number(double value) {
+    static String number(double value) {
         return String.format(Locale.ROOT, "%.2f", value);
     }
 }

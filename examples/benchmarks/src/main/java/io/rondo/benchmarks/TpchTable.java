@@ -102,7 +102,7 @@ final class TpchTable {
             RowRunner.remove(job.output());
         }
         String how =
-                ", embedded and on a cluster with two worker processes, which read the same files.\nThe cluster has already run queries "
+                ", embedded and on a cluster with two worker processes, which read the same files.\nThe cluster is **warm**: it has already run queries "
                         + String.join(" and ", WARM_UP_QUERIES) + ".";
         return suite(name, work + how, TpchQuery.NUMBERS, number -> {
             Contender client = systems.rondoClient(

@@ -1,16 +1,17 @@
 package io.rondo.benchmarks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,22 +21,19 @@ class BenchmarkReportTest {
     private static final Path ORIGINAL =
             BenchmarkOptions.of(new String[0], Path.of("../..")).page().orElseThrow();
     private static final String MACHINE = "2 cores, 23 GB, JDK 17.0.15";
-    private static final String BODY = """
-            New work.
-
-            | System | Seconds | Ratio | CPU seconds | Memory | Disk |
-            |---|---|---|---|---|---|
-            | Rondo | 2.00 (1.00–4.00) | 1.00 | 3.0 | 5 MB | 6.00 GB |
-            """;
+    private static final String FIGURES = " | Rondo | 2.00 (1.00–4.00) | 1.00 | 3.0 | 5 MB | 6.00 GB |\n";
 
     @TempDir
     Path directory;
 
     private Path page;
+    private BenchmarkReport report;
 
     @BeforeEach
     void copyThePage() throws IOException {
         page = Files.copy(ORIGINAL, directory.resolve(ORIGINAL.getFileName()));
+        Files.writeString(page, Files.readString(page).replaceFirst("Hardware: .*", "Hardware: " + MACHINE + "."));
+        report = new BenchmarkReport(Optional.of(page), 1);
     }
 
     private RowResult result(String name, boolean same) {
@@ -50,16 +48,57 @@ class BenchmarkReportTest {
         return new Measurement(seconds, 3, 5_000_000, 6_000_000_000L, 0, Map.of());
     }
 
-    @Test
-    void aResultReplacesItsSectionAndNothingElse() throws IOException {
-        String before = Files.readString(page);
-        int body = before.indexOf("### sort\n\n") + "### sort\n\n".length();
+    private static String start(String name) {
+        return "| <a id=\"" + name + "\"></a>`bin/benchmark " + name + "`<br>New work.";
+    }
 
-        new BenchmarkReport(Optional.of(page)).put(result("sort", true), MACHINE);
+    private String group(String heading) throws IOException {
+        String text = Files.readString(page);
+        int start = text.indexOf("\n## " + heading + "\n");
+        return text.substring(start, text.indexOf("\n## ", start + 1));
+    }
+
+    @Test
+    void aResultReplacesItsLinesAndNothingElse() throws IOException {
+        String before = Files.readString(page);
+        int own = before.indexOf("| <a id=\"wordcount\">");
+
+        report.put(result("wordcount", true), MACHINE);
 
         assertEquals(
-                before.substring(0, body) + BODY + before.substring(before.indexOf("\n#", body)),
+                before.substring(0, own)
+                        + start("wordcount")
+                        + FIGURES
+                        + before.substring(before.indexOf("| <a id=", own + 1)),
                 Files.readString(page));
+    }
+
+    @Test
+    void aLineHasItsCommandAndItsTimeAsAMultipleOfRondos() throws IOException {
+        new BenchmarkReport(Optional.of(page), 0.25).put(doubling("sort", "Rondo", "Spark"), MACHINE);
+        report.put(doubling("small", "Spark", "Hadoop"), MACHINE);
+
+        assertTrue(group("MapReduce jobs").contains("""
+                `bin/benchmark --scale 0.25 sort`<br>New work. | Rondo | 1.00 (1 run) | 1.00 | 3.0 | 5 MB | 6.00 GB |
+                | | Spark | 2.00 (1 run) | 2.00 | 3.0 | 5 MB | 6.00 GB |
+                """));
+        assertTrue(group("MapReduce jobs").contains("| | Hadoop | 2.00 (1 run) |  | 3.0 |"), "no ratio without Rondo");
+    }
+
+    @Test
+    void aBenchmarkWithoutFiguresMovesFromTheListToItsGroup() throws IOException {
+        SuiteResult queries = new SuiteResult();
+        queries.add(1, result("chores-1", true));
+        for (int run = 0; run < 2; run++) {
+            report.put(result("upsert", true), MACHINE);
+            report.put(new QuerySuite("chores", "New work.", new TreeMap<>()), queries, MACHINE);
+        }
+
+        assertTrue(group("CSV and loading").contains("|\n" + start("upsert") + FIGURES));
+        assertTrue(
+                group("Queries on tables").contains("\n\n### chores\n\n`bin/benchmark chores`: New work.\n\n| Query"));
+        assertFalse(group("Further benchmarks").contains("upsert"));
+        everyBenchmarkHasExactlyOnePlace();
     }
 
     private static RowResult doubling(String name, String... systems) {
@@ -72,14 +111,14 @@ class BenchmarkReportTest {
 
     @Test
     void aVariantHasOnlyRatiosAndMeetsAPeerOnTheSameInput() throws IOException {
-        new BenchmarkReport(Optional.of(page))
-                .put(doubling("files", "Rondo", "DuckDB", "Rondo, many", "DuckDB, many"), MACHINE);
+        report.put(doubling("files", "Rondo", "DuckDB", "Rondo, many", "DuckDB, many"), MACHINE);
 
-        assertTrue(Files.readString(page).contains("""
+        assertTrue(group("Variants").contains("""
                 | Comparison | Time | Memory |
                 |---|---|---|
+                | DuckDB ÷ Rondo | 2.00 | 1.00 |
                 | Rondo, many ÷ Rondo | 4.00 | 1.00 |
-                | Rondo, many ÷ DuckDB, many | 0.50 | 1.00 |
+                | DuckDB, many ÷ Rondo, many | 2.00 | 1.00 |
 
                 Runs: 1.
                 """));
@@ -101,20 +140,19 @@ class BenchmarkReportTest {
     }
 
     @Test
-    void everyBenchmarkHasExactlyOneSection() throws IOException {
-        List<String> lines = Files.readAllLines(page);
+    void everyBenchmarkHasExactlyOnePlace() throws IOException {
+        String text = Files.readString(page);
         for (String name : BenchmarkTable.NAMES) {
-            assertEquals(1, Collections.frequency(lines, "### " + name), name);
+            String place = "(?m)^[|-] <a id=\"" + name + "\">|^### " + name + "\n\n`bin/benchmark ";
+            assertEquals(2, text.split(place, -1).length, name);
         }
-        assertEquals(
-                BenchmarkTable.NAMES.size(),
-                lines.stream().filter(line -> line.startsWith("### ")).count());
     }
 
     @Test
     void anotherMachineAndDifferentResultsAreStated() throws IOException {
-        new BenchmarkReport(Optional.of(page)).put(result("sort", false), "8 cores");
+        report.put(result("sort", false), "8 cores");
 
-        assertTrue(Files.readString(page).contains(BODY + "\n**The results differ.** Measured on 8 cores.\n"));
+        assertTrue(Files.readString(page)
+                .contains(start("sort") + " **The results differ.** Measured on 8 cores." + FIGURES));
     }
 }

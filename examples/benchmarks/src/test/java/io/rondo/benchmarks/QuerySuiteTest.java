@@ -73,8 +73,8 @@ class QuerySuiteTest {
                 | 1 | 2.00 | 1.00 | 20.00 |
                 | 6 | 4.00 | 1.00 |  |
                 | **Sum** | 6.00 | 2.00 | 20.00 (1 of them) |
-                | A ÷ column |  | 3.00 | 0.10 |
-                | Highest ratio |  | 4.00 (query 6) | 0.10 (query 1) |
+                | Time ÷ A's |  | 0.33 | 10.00 |
+                | Lowest ratio |  | 0.25 (query 6) | 10.00 (query 1) |
                 | Most memory | 4 MB | 1 MB | 20 MB |
                 """, result.table());
         assertEquals(Map.of("A", 6.0, "B", 2.0), result.sums(2));

@@ -96,13 +96,13 @@ class RowRunnerTest {
         assertEquals(2, result.runs().get("quick").size());
         assertEquals(1, result.runs().get("slow-one").size());
         String section = BenchmarkReport.section(result, Optional.empty());
-        assertTrue(section.contains("Runs: 2; slow-one: 1."), section);
+        assertTrue(section.matches("(?s).*\\| quick [^\n]*, 2 runs\\).*\\| slow-one [^\n]*\\(1 run\\).*"), section);
     }
 
     @Test
     void onlyTheMeasuredRowOfThePageIsReplaced() throws Exception {
         Path page = directory.resolve("new/page.md");
-        BenchmarkReport report = new BenchmarkReport(Optional.of(page));
+        BenchmarkReport report = new BenchmarkReport(Optional.of(page), 1);
         RowResult result = compare(false, shell("some", "echo a >OUT"));
         BenchmarkRow other =
                 new BenchmarkRow("other", "More work.", false, result.row().contenders());
@@ -110,7 +110,9 @@ class RowRunnerTest {
         report.put(new RowResult(other, result.runs(), true), "a machine");
         report.put(result, "another machine");
         String text = Files.readString(page);
-        assertEquals(2, text.split("(?m)^## ").length - 1, text);
+        assertEquals(2, text.split("<a id=", -1).length - 1, text);
+        assertTrue(text.startsWith("## MapReduce jobs\n\n| Benchmark | System |"), text);
+        assertTrue(text.contains("| Disk |\n" + "|---".repeat(7) + "|\n| <a id=\"row\">"), text);
         assertTrue(
                 text.contains("another machine") && text.indexOf("a machine") == text.lastIndexOf("a machine"), text);
     }
@@ -122,7 +124,7 @@ class RowRunnerTest {
                 shell("quick", "echo a >OUT; echo 'figure 300.0 write, MB/s'; echo 'figure 8 stat, 1/s'"),
                 shell("slow", "echo a >OUT; echo 'figure 200.0 write, MB/s'; echo 'figure 16 stat, 1/s'"));
         String section = BenchmarkReport.section(result, Optional.empty());
-        assertTrue(section.contains("| Operation | quick | slow | Ratio |"), section);
+        assertTrue(section.contains("| Operation | quick | slow | Time ÷ quick's |"), section);
         assertTrue(section.contains("| write, MB/s | 300 (300–300) | 200 (200–200) | 1.50 |"), section);
         assertTrue(section.contains("| stat, 1/s | 8 (8–8) | 16 (16–16) | 0.50 |"), section);
     }
