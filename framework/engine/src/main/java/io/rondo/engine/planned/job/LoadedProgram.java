@@ -72,7 +72,10 @@ public record LoadedProgram(Program program, URLClassLoader loader) implements A
 
     private static void checkJar(Path jar) {
         if (!Files.isRegularFile(jar)) {
-            throw RondoException.user("jar-missing", "There is no jar at " + jar + ". Check the path.");
+            String advice = Files.isDirectory(jar) || jar.toString().contains("*")
+                    ? "Name each jar itself, and separate libraries with commas."
+                    : "Check the path.";
+            throw RondoException.user("jar-missing", "There is no jar at " + jar + ". " + advice);
         }
         if (!Files.isReadable(jar)) {
             throw RondoException.user("jar-unreadable", "The jar " + jar + " is not readable for this user.");
