@@ -140,6 +140,23 @@ class RunIdsTest {
     }
 
     @Test
+    void aCorrectionOfTheSameSizeInALargerFileIsNoRetry(MiniCluster cluster) throws Exception {
+        String lines = "a line that stays\n".repeat(200_000);
+        Path file = Files.writeString(directory.resolve("in"), lines + "1\n");
+        String in = "file:" + file;
+        PortableProgram load = plan -> plan.read(Text.lines(in))
+                .write(Text.values("rondo:/run-ids/corrected").mode(SaveMode.APPEND));
+        Jobs strict = cluster.client().runId("a").setting("rondo.reused-id", "fail");
+        strict.run(load);
+        Files.writeString(file, lines + "1\n");
+        assertTrue(strict.run(load).nothingNew());
+        Files.writeString(file, lines + "2\n");
+        assertEquals(
+                "run-id-reused",
+                assertThrows(JobFailed.class, () -> strict.run(load)).code());
+    }
+
+    @Test
     void aJobThatChangesItsOwnInputIsRetriedInSilence(MiniCluster cluster) throws Exception {
         String state = "file:" + Files.createDirectory(directory.resolve("state"));
         Files.writeString(directory.resolve("state/part-m-00000"), "1\n");

@@ -1,11 +1,14 @@
 package io.rondo.engine.planned.job;
 
+import io.rondo.api.io.InputFile;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.engine.planned.job.InputFiles.Found;
+import java.io.EOFException;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -13,8 +16,12 @@ import java.util.UUID;
  * Targets store the result, so the rule must not change.
  */
 final class InputDigest {
-    private static final long SMALL_BYTES = 1 << 20;
+    // The contents of so many files and bytes count. Other files count only with their names and sizes.
     private static final int MAX_READ_FILES = 100;
+    private static final long MAX_READ_BYTES = 256 << 20;
+
+    /** Contents are hashed in pieces of this size, so that no file has to fit the heap. */
+    private static final int PIECE_BYTES = 1 << 20;
 
     private InputDigest() {}
 
@@ -26,12 +33,14 @@ final class InputDigest {
                 .toList();
         StringBuilder text = new StringBuilder();
         int read = 0;
+        long left = MAX_READ_BYTES;
         try {
             for (Found found : sorted) {
                 text.append(describe(found));
                 long length = found.file().length();
-                if (length > 0 && length <= SMALL_BYTES && read++ < MAX_READ_FILES) {
-                    text.append(UUID.nameUUIDFromBytes(PositionDirectory.content(found.storage(), found.file())));
+                if (length > 0 && length <= left && read++ < MAX_READ_FILES) {
+                    left -= length;
+                    appendHashes(found, text);
                 }
                 text.append('\n');
             }
@@ -39,6 +48,22 @@ final class InputDigest {
             return "";
         }
         return RunLedger.digest(text.toString());
+    }
+
+    private static void appendHashes(Found found, StringBuilder text) throws IOException {
+        try (InputFile file = found.storage().open(found.file().whole(Optional.empty()))) {
+            for (long start = 0; start < found.file().length(); start += PIECE_BYTES) {
+                byte[] piece = new byte[(int) Math.min(PIECE_BYTES, found.file().length() - start)];
+                for (int at = 0; at < piece.length; ) {
+                    int read = file.read(start + at, piece, at, piece.length - at);
+                    if (read < 0) {
+                        throw new EOFException(found.file().uri());
+                    }
+                    at += read;
+                }
+                text.append(UUID.nameUUIDFromBytes(piece));
+            }
+        }
     }
 
     private static String describe(Found found) {

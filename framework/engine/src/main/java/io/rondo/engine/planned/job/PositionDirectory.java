@@ -254,7 +254,7 @@ public final class PositionDirectory {
         return files.stream().filter(file -> storage.name(file).equals(name)).findAny();
     }
 
-    static byte[] content(Storage storage, Entry entry) throws IOException {
+    private static byte[] content(Storage storage, Entry entry) throws IOException {
         return content(storage, entry, MAX_BYTES);
     }
 
