@@ -68,15 +68,21 @@ public interface Storage {
     /** The first bytes of a file: as many as it has, up to the limit. */
     default byte[] readStart(Entry entry, int limit) throws IOException {
         byte[] bytes = new byte[(int) Math.min(limit, entry.length())];
-        try (InputFile file = open(entry.whole(Optional.empty()))) {
-            for (int at = 0; at < bytes.length; ) {
-                int read = file.read(at, bytes, at, bytes.length - at);
-                if (read < 0) {
-                    throw new EOFException(entry.uri() + " ends early");
-                }
-                at += read;
-            }
+        try (InputFile file =
+                open(new FileSlice(entry.uri(), entry.identity(), 0, bytes.length, entry.length(), List.of()))) {
+            readFully(entry, file, 0, bytes);
         }
         return bytes;
+    }
+
+    /** Fills the target from a position of the entry's open file. */
+    static void readFully(Entry entry, InputFile file, long position, byte[] target) throws IOException {
+        for (int at = 0; at < target.length; ) {
+            int read = file.read(position + at, target, at, target.length - at);
+            if (read < 0) {
+                throw new EOFException(entry.uri() + " ends early");
+            }
+            at += read;
+        }
     }
 }

@@ -2,9 +2,9 @@ package io.rondo.engine.planned.job;
 
 import io.rondo.api.io.InputFile;
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.engine.planned.job.InputFiles.Found;
-import java.io.EOFException;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -54,13 +54,7 @@ final class InputDigest {
         try (InputFile file = found.storage().open(found.file().whole(Optional.empty()))) {
             for (long start = 0; start < found.file().length(); start += PIECE_BYTES) {
                 byte[] piece = new byte[(int) Math.min(PIECE_BYTES, found.file().length() - start)];
-                for (int at = 0; at < piece.length; ) {
-                    int read = file.read(start + at, piece, at, piece.length - at);
-                    if (read < 0) {
-                        throw new EOFException(found.file().uri());
-                    }
-                    at += read;
-                }
+                Storage.readFully(found.file(), file, start, piece);
                 text.append(UUID.nameUUIDFromBytes(piece));
             }
         }

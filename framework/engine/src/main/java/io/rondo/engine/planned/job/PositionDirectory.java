@@ -1,7 +1,5 @@
 package io.rondo.engine.planned.job;
 
-import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.InputFile;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.ShellWords;
 import io.rondo.engine.data.disk.LocalStorage;
@@ -74,7 +72,8 @@ public final class PositionDirectory {
     /** The {@code _SUCCESS} of the job that has written it. Throws USER {@code position-moved} if another is replacing it. */
     byte[] success() {
         try {
-            return content(storage, named(located(), BucketLayout.SUCCESS).orElseThrow(() -> new EOFException(uri)));
+            return storage.readStart(
+                    named(located(), BucketLayout.SUCCESS).orElseThrow(() -> new EOFException(uri)), MAX_BYTES);
         } catch (IOException | RondoException e) {
             throw RondoException.user("position-moved", this + " has changed while it was read. Run the job again.", e);
         }
@@ -235,13 +234,13 @@ public final class PositionDirectory {
             throw unreadable("is damaged: it has no " + BucketLayout.SUCCESS);
         }
         Map<String, ListedFiles.Listed> listed =
-                ListedFiles.in(content(storage, success.get())).orElse(Map.of());
+                ListedFiles.in(storage.readStart(success.get(), MAX_BYTES)).orElse(Map.of());
         if (listed.size() != 1) {
             throw unreadable("is damaged: its " + BucketLayout.SUCCESS + " names no position");
         }
         String name = listed.keySet().iterator().next();
-        return Optional.of(content(
-                storage, named(files, name).orElseThrow(() -> unreadable("is damaged: it lacks " + name)), most));
+        return Optional.of(storage.readStart(
+                named(files, name).orElseThrow(() -> unreadable("is damaged: it lacks " + name)), most));
     }
 
     /** Whether a first run has completed its upload, and not yet written {@code _SUCCESS}. */
@@ -252,25 +251,6 @@ public final class PositionDirectory {
 
     private Optional<Entry> named(List<Entry> files, String name) {
         return files.stream().filter(file -> storage.name(file).equals(name)).findAny();
-    }
-
-    private static byte[] content(Storage storage, Entry entry) throws IOException {
-        return content(storage, entry, MAX_BYTES);
-    }
-
-    private static byte[] content(Storage storage, Entry entry, int most) throws IOException {
-        byte[] bytes = new byte[(int) Math.min(most, entry.length())];
-        FileSlice slice = new FileSlice(entry.uri(), entry.identity(), 0, bytes.length, entry.length(), List.of());
-        try (InputFile file = storage.open(slice)) {
-            for (int at = 0; at < bytes.length; ) {
-                int read = file.read(at, bytes, at, bytes.length - at);
-                if (read < 0) {
-                    throw new EOFException(entry.uri());
-                }
-                at += read;
-            }
-        }
-        return bytes;
     }
 
     private RondoException noPosition(String why) {
