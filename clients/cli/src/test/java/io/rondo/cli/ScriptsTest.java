@@ -284,6 +284,8 @@ class ScriptsTest {
             gone.jar PROGRAM IN OUT                            | gone.jar
             IN PROGRAM IN OUT                                  | jar
             --libjars gone.jar JAR PROGRAM IN OUT              | gone.jar
+            --libjars lib/*.jar JAR PROGRAM IN OUT             | Name each file itself
+            --libjars / JAR PROGRAM IN OUT                     | Name each jar itself
             --files /gone JAR PROGRAM IN OUT                   | /gone
             -D rondo.reducers=many JAR PROGRAM IN OUT          | rondo.reducers
             -D rondo.no-such=1 JAR PROGRAM IN OUT              | rondo.no-such

@@ -471,7 +471,10 @@ public final class JobPlanner {
      */
     public static void requireReadable(String option, Path file) {
         if (!Files.isReadable(file)) {
-            throw RondoException.user("file-missing", "--" + option + " names " + file + ", which cannot be read.");
+            String advice =
+                    file.toString().contains("*") ? " Name each file itself, and separate them with commas." : "";
+            throw RondoException.user(
+                    "file-missing", "--" + option + " names " + file + ", which cannot be read." + advice);
         }
     }
 
