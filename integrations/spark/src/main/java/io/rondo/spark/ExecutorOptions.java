@@ -72,6 +72,10 @@ final class ExecutorOptions {
     }
 
     boolean runsTasksInDriver() {
+        return runsTasksInDriver(spark);
+    }
+
+    static boolean runsTasksInDriver(Map<String, String> spark) {
         return spark.get("spark.master").matches("local(\\[.*])?");
     }
 

@@ -58,7 +58,7 @@ final class ExecutorSlots {
 
     /** Returns 0 if nothing is known. */
     synchronized int await() throws InterruptedException {
-        if (spark.get("spark.master").matches("local(\\[.*])?") || spark.containsKey("spark.default.parallelism")) {
+        if (ExecutorOptions.runsTasksInDriver(spark) || spark.containsKey("spark.default.parallelism")) {
             return 0;
         } else if (Boolean.parseBoolean(spark.get("spark.dynamicAllocation.enabled"))) {
             long limit = limit("spark.dynamicAllocation.maxExecutors");
