@@ -146,6 +146,10 @@ class BenchmarkReportTest {
             String place = "(?m)^[|-] <a id=\"" + name + "\">|^### " + name + "\n\n`bin/benchmark ";
             assertEquals(2, text.split(place, -1).length, name);
         }
+        List<String> strayHeadings = text.lines()
+                .filter(line -> line.startsWith("### ") && !BenchmarkTable.NAMES.contains(line.substring(4)))
+                .toList();
+        assertEquals(List.of(), strayHeadings);
     }
 
     @Test
