@@ -8,7 +8,7 @@ import java.util.Optional;
  * need its input any more: first the targets are asked, then the position, and last the job is compared with dead runs.
  *
  * @param id empty unless the submitter has given one
- * @param input a digest of the input files; empty if there are none to compare
+ * @param input a digest of the input files, of which only as much is given as is known; empty if there are no files to compare
  * @param targets those that remember ids
  * @param position present if the job has incremental inputs
  * @param repeatable whether running after a dead run of the same work does no harm

@@ -87,9 +87,8 @@ public record Verdict(Action action, String reason, boolean doubtful) {
     /** Empty if the target has this very load, or nothing says that it has not. */
     private static Optional<String> doubt(Evidence load, Target target) {
         List<Fate> fates = target.commits().stream()
-                .filter(commit -> load.input().isEmpty()
-                        || commit.input().isEmpty()
-                        || commit.input().equals(load.input()))
+                .filter(commit ->
+                        commit.input().startsWith(load.input()) || load.input().startsWith(commit.input()))
                 .map(Commit::fate)
                 // People drain the outputs of incremental jobs, and a position tells of that itself.
                 .map(fate -> load.position().isPresent() && fate != Fate.REMOVED ? Fate.INTACT : fate)

@@ -35,12 +35,16 @@ class VerdictTest {
             a                      | a     | LOAD  |          |                       | DONE            | already
             ?                      | b     | LOAD  |          |                       | DONE            | already
             a                      |       | FAIL  |          |                       | DONE            | already
+            a                      | a1    | FAIL  |          |                       | DONE            | already
+            a1                     | a     | LOAD  |          |                       | DONE            | already
             a + b                  | a     | LOAD  |          |                       | DONE            | already
             a REPLACED + a         | a     | LOAD  |          |                       | DONE            | already
             ? EMPTIED              |       | FAIL  | news     |                       | DONE            | already
             # An id that is used again
             a                      | b     | WARN  |          |                       | DONE!           | id x has committed other input files to t1
             a                      | b     | FAIL  |          |                       | run-id-reused   | --reused-id load
+            a1                     | a2    | FAIL  |          |                       | run-id-reused   | other input files
+            a1                     | b     | FAIL  |          |                       | run-id-reused   | other input files
             a                      | b     | LOAD  |          |                       | RUN             | runs again
             a EMPTIED              | a     | WARN  |          |                       | DONE!           | t1 has been emptied since the run with the id x
             a REPLACED             |       | WARN  |          |                       | DONE!           | replaced
@@ -103,8 +107,8 @@ class VerdictTest {
                     Stream.of(target.split(" \\+ ", -1))
                             .filter(commit -> !commit.matches("held|none"))
                             .map(commit -> new Commit(
-                                    commit.substring(0, 1).replace("?", ""),
-                                    commit.length() == 1 ? Fate.INTACT : Fate.valueOf(commit.substring(2))))
+                                    commit.replaceAll("\\?| .*", ""),
+                                    commit.contains(" ") ? Fate.valueOf(commit.replaceAll(".* ", "")) : Fate.INTACT))
                             .toList()));
         }
         return targets;
