@@ -252,6 +252,27 @@ class CopyDaysTest {
         }
     }
 
+    @Test
+    void aMirrorGoesOnAfterAKillBetweenTheRenamesOfItsPosition() throws Exception {
+        Path source = directory.resolve("a.db");
+        Path mirror = directory.resolve("b.db");
+        copy = "jdbc:sqlite:" + source + " jdbc:sqlite:" + mirror;
+        Clients.sqlite(source, "CREATE TABLE t (id int PRIMARY KEY, changed bigint); INSERT INTO t VALUES (1, 1);");
+        assertEquals(Optional.empty(), refusalOf(daily()));
+        Clients.sqlite(source, "INSERT INTO t VALUES (2, 2);");
+        assertTrue(kill("RUN_DECIDED"));
+        try (Stream<Path> files = Files.list(directory)) {
+            Path shelter = files.filter(file -> file.toString().contains(".position.rondo-replacing-"))
+                    .findFirst()
+                    .orElseThrow();
+            Files.move(directory.resolve("position"), shelter.resolve("out"));
+        }
+        Clients.sqlite(source, "INSERT INTO t VALUES (3, 3);");
+
+        assertEquals(Optional.empty(), refusalOf(daily()));
+        assertEquals(List.of("1", "2", "3"), Clients.sqlite(mirror, "SELECT id FROM t ORDER BY id;"));
+    }
+
     private String catalog() {
         return "jdbc:sqlite:" + directory.resolve("catalog.db");
     }

@@ -7,6 +7,8 @@ import io.rondo.base.log.Warnings;
 import io.rondo.cli.copy.Transfer.Action;
 import io.rondo.command.Command.UsageException;
 import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.job.PositionDirectory;
 import io.rondo.engine.planned.position.Position;
 import io.rondo.engine.planned.stage.JobLimits;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -205,9 +207,15 @@ public final class Survey {
                 : ForeignKeys.fit(transfers, target.orElseThrow().references());
     }
 
+    /** A position counts also if it is damaged, or if a killed run has set it aside and not yet renamed its successor. */
     private boolean hasPosition() throws IOException {
-        String uri = FileTable.uri(given.one("incremental").orElseThrow()) + "/" + Position.FILE;
-        return JobStorages.find().orElseThrow().apply(uri).stat(uri).isPresent();
+        String uri = FileTable.uri(given.one("incremental").orElseThrow());
+        Storage storage = JobStorages.find().orElseThrow().apply(uri);
+        try {
+            return new PositionDirectory(storage, uri).exists();
+        } catch (RondoException leftToThePlanner) {
+            return storage.stat(uri + "/" + Position.FILE).isPresent();
+        }
     }
 
     /** Whether the target has rows or columns that would be lost. A failed copy into Iceberg leaves empty tables. */
