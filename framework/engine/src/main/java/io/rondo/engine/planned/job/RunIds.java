@@ -94,10 +94,10 @@ public final class RunIds {
         Evidence.Reuse reuse = Evidence.Reuse.valueOf(Settings.ofJob(SettingKey.REUSED_ID, given)
                 .text(SettingKey.REUSED_ID)
                 .toUpperCase(Locale.ROOT));
-        Evidence found = known.withTargets(targets, compares ? presentInput() : "", reuse);
+        Evidence found = known.withTargets(targets, compares ? presentInput(reuse) : "", reuse);
         return Verdict.of(found).action() == Verdict.Action.REFUSE
                 ? found.withTargets(
-                        look(), comparesFiles ? presentInput() : "", reuse) // another try may just have committed
+                        look(), comparesFiles ? presentInput(reuse) : "", reuse) // another try may just have committed
                 : found;
     }
 
@@ -119,13 +119,19 @@ public final class RunIds {
         return targets;
     }
 
-    /** Empty if the files are gone, as when a script puts them away after their load. */
-    private String presentInput() {
+    /**
+     * Empty if the files are gone, as when a script puts them away after their load. Files that cannot be listed may be another
+     * load, so that error is thrown unless another load would be skipped too.
+     */
+    private String presentInput(Evidence.Reuse reuse) {
         try {
             List<Found> files = outsideOutputs(plan.inputs().stream()
                     .flatMap(input -> new InputFiles(storages, paths::uri).ofAll(input.paths()).stream()));
             return files.isEmpty() ? "" : InputDigest.of(files);
-        } catch (RondoException missing) {
+        } catch (RondoException e) {
+            if (reuse != Evidence.Reuse.WARN && !e.code().equals("input-missing")) {
+                throw e;
+            }
             return "";
         }
     }
