@@ -10,6 +10,7 @@ import io.rondo.cli.copy.Copy;
 import io.rondo.cli.copy.CopyAdvice;
 import io.rondo.cli.copy.CopyArguments;
 import io.rondo.cli.copy.ExistingTargets;
+import io.rondo.cli.copy.MirrorPosition;
 import io.rondo.cli.copy.PackedTransfers;
 import io.rondo.cli.copy.Survey;
 import io.rondo.cli.copy.Transfer;
@@ -38,6 +39,7 @@ import io.rondo.minicluster.EmbeddedEngine;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -156,6 +158,14 @@ public final class CopyCommand extends Command {
                     }
                     return compare(comparison(given, engine, line), jobs, reporting, line);
                 }
+                if (line.hasOption("rising") && !line.hasOption("dry-run") && isFirstRunPending(given, engine)) {
+                    // Only its recovery shows whether the target's tables are this mirror's.
+                    Survey.Result whole = survey(given.overwriting(), engine);
+                    ofSurvey.putAll(whole.settings(given));
+                    ofSurvey.put(JobPlan.TAKEN, "");
+                    recoverBy(job(rondo, given, whole.transfers(), jars, fetched, ofJob, settings), reporting);
+                    ofSurvey.clear();
+                }
                 Survey.Result found = settings.has(SettingKey.RUN_ID) && !line.hasOption("dry-run")
                         ? surveyForRetry(given, engine, ofSurvey)
                         : survey(given, engine);
@@ -170,24 +180,51 @@ public final class CopyCommand extends Command {
                     requireFreePaths(given, transfers, engine);
                     return print(report.ofDryRun());
                 }
-                var packed = new PackedTransfers(transfers);
-                if (packed.needsJar()) {
-                    jars.add(packed.writeJar(fetched.newDirectory()));
-                }
-                Submission job = rondo.job(
-                                Copy.class, Copy.arguments(given, packed).toArray(String[]::new))
-                        .jars(jars.toArray(Path[]::new));
-                for (Map.Entry<String, String> setting : ofJob.entrySet()) {
-                    job = job.setting(setting.getKey(), setting.getValue());
-                }
-                if (settings.has(SettingKey.REJECTS)) { // each target has a mode of its own
-                    job = job.mode(SaveMode.APPEND);
-                }
-                return await(job, reporting, report, line);
+                return await(job(rondo, given, transfers, jars, fetched, ofJob, settings), reporting, report, line);
             }
         } finally {
             thread.setContextClassLoader(usual);
             lastSteps.forEach(Runnable::run); // as late as in bin/submit
+        }
+    }
+
+    private static Submission job(
+            Rondo rondo,
+            CopyArguments given,
+            List<Transfer> transfers,
+            List<Path> libraries,
+            FetchedFiles fetched,
+            Map<String, String> ofJob,
+            Settings settings)
+            throws IOException {
+        var packed = new PackedTransfers(transfers);
+        List<Path> jars = new ArrayList<>(libraries);
+        if (packed.needsJar()) {
+            jars.add(packed.writeJar(fetched.newDirectory()));
+        }
+        Submission job = rondo.job(Copy.class, Copy.arguments(given, packed).toArray(String[]::new))
+                .jars(jars.toArray(Path[]::new));
+        for (Map.Entry<String, String> setting : ofJob.entrySet()) {
+            job = job.setting(setting.getKey(), setting.getValue());
+        }
+        return settings.has(SettingKey.REJECTS) ? job.mode(SaveMode.APPEND) : job; // each target has a mode of its own
+    }
+
+    private static boolean isFirstRunPending(CopyArguments given, Engine engine) {
+        JobStorages.Use files = JobStorages.use(engine::storage);
+        try (files) {
+            return MirrorPosition.of(given).isPending();
+        }
+    }
+
+    /** For a job with {@link JobPlan#TAKEN}. Its planning recovers the dead runs of its outputs, and then refuses it. */
+    private static void recoverBy(Submission job, ReportingEngine engine) throws InterruptedException {
+        try {
+            job.submit();
+        } catch (JobFailed refusal) {
+            if (!refusal.code().equals("output-exists")) {
+                engine.endOf(refusal); // throws it
+            }
         }
     }
 

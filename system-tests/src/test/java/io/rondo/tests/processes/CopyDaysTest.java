@@ -273,6 +273,42 @@ class CopyDaysTest {
         assertEquals(List.of("1", "2", "3"), Clients.sqlite(mirror, "SELECT id FROM t ORDER BY id;"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"RUN_DECIDING, 2", "SINK_PUBLISHED, 1 2"})
+    void aMirrorGoesOnAfterAKillInItsFirstRun(String point, String ids) throws Exception {
+        Path source = directory.resolve("a.db");
+        Path mirror = directory.resolve("b.db");
+        copy = "jdbc:sqlite:" + source + " jdbc:sqlite:" + mirror;
+        String keeping = daily().replace(" --deletes", "");
+        Clients.sqlite(source, "CREATE TABLE t (id int PRIMARY KEY, changed bigint); INSERT INTO t VALUES (1, 1);");
+        assertTrue(kill(point, "copy " + keeping));
+        if (Files.exists(directory.resolve("position"))) { // the table and the position are published side by side
+            try (Stream<Path> files = Files.list(directory)) {
+                Path staging = files.filter(file -> Files.exists(file.resolve("attempts")))
+                        .findFirst()
+                        .orElseThrow();
+                Files.move(directory.resolve("position"), staging.resolve("ready"));
+            }
+        }
+        Clients.sqlite(source, "DELETE FROM t; INSERT INTO t VALUES (2, 2);");
+
+        assertEquals(Optional.empty(), refusalOf(keeping));
+        assertEquals(List.of(ids.split(" ")), Clients.sqlite(mirror, "SELECT id FROM t ORDER BY id;"));
+    }
+
+    @Test
+    void aFirstRunThatWasUndoneGivesAMirrorNoRightToATable() throws Exception {
+        Path source = directory.resolve("a.db");
+        Path mirror = directory.resolve("b.db");
+        copy = "jdbc:sqlite:" + source + " jdbc:sqlite:" + mirror;
+        Clients.sqlite(source, "CREATE TABLE t (id int PRIMARY KEY, changed bigint); INSERT INTO t VALUES (1, 1);");
+        Clients.sqlite(mirror, "CREATE TABLE t (id int PRIMARY KEY, changed bigint); INSERT INTO t VALUES (7, 7);");
+        assertTrue(kill("RUN_DECIDING", "copy " + daily() + " --overwrite"));
+
+        assertTrue(refusalOf(daily()).orElseThrow().contains("Add --overwrite"));
+        assertEquals(List.of("7"), Clients.sqlite(mirror, "SELECT id FROM t;"));
+    }
+
     private String catalog() {
         return "jdbc:sqlite:" + directory.resolve("catalog.db");
     }

@@ -6,10 +6,6 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.cli.copy.Transfer.Action;
 import io.rondo.command.Command.UsageException;
-import io.rondo.engine.data.storage.JobStorages;
-import io.rondo.engine.data.storage.Storage;
-import io.rondo.engine.planned.job.PositionDirectory;
-import io.rondo.engine.planned.position.Position;
 import io.rondo.engine.planned.stage.JobLimits;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.formats.file.Note;
@@ -19,7 +15,6 @@ import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
 import io.rondo.formats.table.Tables.Role;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -174,7 +169,9 @@ public final class Survey {
                     null);
         }
         present = target.isPresent() ? target.get().names() : List.of();
-        beginsMirror = given.has("rising") && !hasPosition();
+        beginsMirror = given.has("rising")
+                && !given.has("compare")
+                && !MirrorPosition.of(given).exists();
         Map<String, String> sources = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         Optional<OpenValues> values =
                 target.filter(any -> given.to().startsWith(Location.JDBC)).map(source::valuesFor);
@@ -205,17 +202,6 @@ public final class Survey {
         return present.isEmpty()
                 ? transfers
                 : ForeignKeys.fit(transfers, target.orElseThrow().references());
-    }
-
-    /** A position counts also if it is damaged, or if a killed run has set it aside and not yet renamed its successor. */
-    private boolean hasPosition() throws IOException {
-        String uri = FileTable.uri(given.one("incremental").orElseThrow());
-        Storage storage = JobStorages.find().orElseThrow().apply(uri);
-        try {
-            return new PositionDirectory(storage, uri).exists();
-        } catch (RondoException leftToThePlanner) {
-            return storage.stat(uri + "/" + Position.FILE).isPresent();
-        }
     }
 
     /** Whether the target has rows or columns that would be lost. A failed copy into Iceberg leaves empty tables. */
@@ -273,6 +259,7 @@ public final class Survey {
         if (given.has("compare")) {
             action = Action.APPEND; // the source is read as for an append, in the types of its target
         } else if (beginsMirror && !given.has("overwrite") && isTaken(table, name)) {
+            MirrorPosition.of(given).requireNotPending();
             throw taken(
                     name,
                     "No position shows that it is this mirror's. Add --overwrite to make it a copy of the source.");

@@ -1,0 +1,56 @@
+package io.rondo.cli.copy;
+
+import io.rondo.base.error.RondoException;
+import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.job.PositionDirectory;
+import io.rondo.engine.planned.position.Position;
+import io.rondo.formats.table.FileTable;
+import java.io.IOException;
+
+/** A mirror's position, which shows that the target's tables are the mirror's own. */
+public record MirrorPosition(Storage storage, String uri) {
+    /** For a thread that uses a job's storages. */
+    public static MirrorPosition of(CopyArguments given) {
+        String uri = FileTable.uri(given.one("incremental").orElseThrow());
+        return new MirrorPosition(JobStorages.find().orElseThrow().apply(uri), uri);
+    }
+
+    /** A position counts also if it is damaged, or if a killed run has set it aside and not yet renamed its successor. */
+    boolean exists() throws IOException {
+        try {
+            return directory().exists();
+        } catch (RondoException e) {
+            requireUnfitPath(e);
+            return storage.stat(uri + "/" + Position.FILE).isPresent();
+        }
+    }
+
+    /** Whether the mirror's first run, alive or dead, holds the position. It may have published its tables already. */
+    public boolean isPending() {
+        try {
+            return directory().isReserved() && !directory().exists();
+        } catch (RondoException e) {
+            requireUnfitPath(e);
+            return false;
+        }
+    }
+
+    /** Throws USER {@code output-reserved} if the position {@link #isPending}. */
+    void requireNotPending() {
+        if (isPending()) {
+            directory().requireFree();
+        }
+    }
+
+    private PositionDirectory directory() {
+        return new PositionDirectory(storage, uri);
+    }
+
+    /** Rethrows a storage's failure. An unfit path is left to the planner, since a copy that replaces all tables needs no position. */
+    private static void requireUnfitPath(RondoException e) {
+        if (!e.code().equals("position-unusable") || e.getCause() != null) {
+            throw e;
+        }
+    }
+}
