@@ -217,7 +217,7 @@ public final class CopyCommand extends Command {
         }
     }
 
-    /** For a job with {@link JobPlan#TAKEN}. Its planning recovers the dead runs of its outputs, and then refuses it. */
+    /** For a job with {@link JobPlan#TAKEN}. Its planning recovers the dead runs of its outputs, and the job itself never runs. */
     private static void recoverBy(Submission job, ReportingEngine engine) throws InterruptedException {
         try {
             job.submit();

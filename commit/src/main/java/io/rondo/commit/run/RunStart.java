@@ -3,6 +3,7 @@ package io.rondo.commit.run;
 import io.rondo.api.io.FileSlice;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.ProcessLog;
+import io.rondo.base.log.Warnings;
 import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
@@ -53,7 +54,7 @@ public final class RunStart implements PlanningListener {
         this.lastStep = lastStep;
         this.recovery = new Recovery(sites, recovered -> {
             if (recovered.outcome() != Recovered.Outcome.RUNNING) {
-                LOG.warn("{}", recovered.text());
+                Warnings.mild(recovered.text()); // once, also if a command plans two jobs
             }
         });
     }

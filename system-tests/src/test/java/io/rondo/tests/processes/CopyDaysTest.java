@@ -292,7 +292,8 @@ class CopyDaysTest {
         }
         Clients.sqlite(source, "DELETE FROM t; INSERT INTO t VALUES (2, 2);");
 
-        assertEquals(Optional.empty(), refusalOf(keeping));
+        String said = printedBy(keeping);
+        assertEquals(1, said.lines().filter(line -> line.contains("that died")).count(), said);
         assertEquals(List.of(ids.split(" ")), Clients.sqlite(mirror, "SELECT id FROM t ORDER BY id;"));
     }
 
@@ -385,6 +386,16 @@ class CopyDaysTest {
             }
             before = Optional.of(everything());
         }
+    }
+
+    /** All that a copy prints in a process of its own, which must succeed. */
+    private static String printedBy(String words) throws Exception {
+        List<String> command = ChildJvm.command(CopyCommand.class.getName());
+        command.addAll(List.of(words.split(" ")));
+        Process copy = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String printed = new String(copy.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, copy.waitFor(), printed);
+        return printed;
     }
 
     private static Optional<String> refusalOf(String words) {

@@ -21,7 +21,7 @@ public record MirrorPosition(Storage storage, String uri) {
         try {
             return directory().exists();
         } catch (RondoException e) {
-            requireUnfitPath(e);
+            rethrowIfStorageFailed(e);
             return storage.stat(uri + "/" + Position.FILE).isPresent();
         }
     }
@@ -31,7 +31,7 @@ public record MirrorPosition(Storage storage, String uri) {
         try {
             return directory().isReserved() && !directory().exists();
         } catch (RondoException e) {
-            requireUnfitPath(e);
+            rethrowIfStorageFailed(e);
             return false;
         }
     }
@@ -47,8 +47,8 @@ public record MirrorPosition(Storage storage, String uri) {
         return new PositionDirectory(storage, uri);
     }
 
-    /** Rethrows a storage's failure. An unfit path is left to the planner, since a copy that replaces all tables needs no position. */
-    private static void requireUnfitPath(RondoException e) {
+    /** A path that cannot hold a position is left to the planner, since a copy that replaces all tables needs no position. */
+    private static void rethrowIfStorageFailed(RondoException e) {
         if (!e.code().equals("position-unusable") || e.getCause() != null) {
             throw e;
         }

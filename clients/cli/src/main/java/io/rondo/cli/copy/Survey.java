@@ -169,9 +169,7 @@ public final class Survey {
                     null);
         }
         present = target.isPresent() ? target.get().names() : List.of();
-        beginsMirror = given.has("rising")
-                && !given.has("compare")
-                && !MirrorPosition.of(given).exists();
+        beginsMirror = given.has("rising") && !MirrorPosition.of(given).exists();
         Map<String, String> sources = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         Optional<OpenValues> values =
                 target.filter(any -> given.to().startsWith(Location.JDBC)).map(source::valuesFor);

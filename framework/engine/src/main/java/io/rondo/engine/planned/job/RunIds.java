@@ -121,7 +121,7 @@ public final class RunIds {
 
     /**
      * Empty if the files are gone, as when a script puts them away after their load. Files that cannot be listed may be another
-     * load, so that error is thrown unless another load would be skipped too.
+     * load, so that error is thrown, except under {@code WARN}, which skips another load too.
      */
     private String presentInput(Evidence.Reuse reuse) {
         try {
