@@ -2,11 +2,16 @@ package io.rondo.tests.simulation;
 
 import io.rondo.api.codec.ByteView;
 import io.rondo.base.disk.Disk;
+import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.CommandResult;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.Caller;
 import io.rondo.base.rpc.InProcessNetwork;
+import io.rondo.base.rpc.RpcClient;
+import io.rondo.base.rpc.RpcMethod;
+import io.rondo.base.rpc.RpcNetwork;
+import io.rondo.base.rpc.RpcServer;
 import io.rondo.base.rpc.RpcServices;
 import io.rondo.base.transfer.BulkHandler;
 import io.rondo.base.transfer.BulkSink;
@@ -47,6 +52,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -129,7 +135,8 @@ final class ShuffleScale implements AutoCloseable {
                 WorkerProtocol.LOCATE_MAPS, (request, caller) -> CompletableFuture.completedFuture(longPoll(request)));
         InProcessNetwork rpc = closer.add(new InProcessNetwork());
         master = new JobMasterClient(
-                List.of(rpc.serve(new Address(Address.IN_PROCESS, 0), services).address()), rpc);
+                List.of(rpc.serve(new Address(Address.IN_PROCESS, 0), services).address()),
+                new OneCaller(rpc, Thread.currentThread()));
         JobSubmission submission = new JobSubmission(
                 "s",
                 "sort",
@@ -278,6 +285,36 @@ final class ShuffleScale implements AutoCloseable {
         records += result.records().size();
         result.effects().forEach(effect -> core.followUp(effect).ifPresent(this::send));
         return result.reply();
+    }
+
+    /**
+     * Refuses the long poll with which a second thread watches a slow visit. That poll would drive the cluster beside the
+     * reducer's own, and make the counts depend on this machine's speed.
+     */
+    private record OneCaller(RpcNetwork network, Thread caller) implements RpcNetwork {
+        @Override
+        public RpcServer serve(Address bind, RpcServices services) {
+            return network.serve(bind, services);
+        }
+
+        @Override
+        public RpcClient client(Address peer) {
+            RpcClient client = network.client(peer);
+            return new RpcClient() {
+                @Override
+                public <Q, A> CompletableFuture<A> call(RpcMethod<Q, A> method, Q request, Duration deadline) {
+                    return Thread.currentThread().equals(caller)
+                            ? client.call(method, request, deadline)
+                            : CompletableFuture.failedFuture(
+                                    RondoException.user("bad-request", "No visit is watched here."));
+                }
+            };
+        }
+
+        @Override
+        public void close() {
+            network.close();
+        }
     }
 
     private final class Machine implements BulkHandler {
