@@ -67,7 +67,7 @@ class DatabaseKillsTest {
                 A job writes to the store, to `file:` and to two PostgreSQL tables. One process runs ZooKeeper, a storage node, a
                 master and a worker with its tasks. It gets `kill -9` together with all PostgreSQL processes, up to 10 ms after a
                 random fault point, and both restart on their data directories. The page cache survives, so this is not a power
-                failure. A quarter of the jobs are also killed by their user once the database has prepared.
+                failure. With a probability of one in four, a job is also killed by its user once the database has prepared.
 
                 A round passes if all four outputs are complete or all are absent, in line with the job's final state, and no
                 hidden file, staging table or prepared transaction is left behind.

@@ -158,7 +158,7 @@ class GrowthTest {
                 # Growth of a whole cluster
 
                 All daemons run in one process, with ZooKeeper, sockets and files. The heap is their total, and recovery lasts
-                from their start until both leaders serve requests. The retry cache takes 1.3 MB of the snapshot. Small chunks
+                from their start until both leaders serve requests. The retry cache can fill about 1 MB of the snapshot. Small chunks
                 that were merged stay for a day, for readers that have the file open, at about 35 bytes per sync. Each job
                 leaves two small files for a few days: its submission and its history entry.
 
