@@ -79,7 +79,8 @@ public record Verdict(Action action, String reason, boolean doubtful) {
                 load.reuse() == Reuse.WARN ? Action.DONE : Action.REFUSE,
                 doubts.get(0) + " This run has loaded nothing. "
                         + (nowhere
-                                ? "To load its input, give it another id, or --reused-id load. Neither removes rows that were appended before."
+                                ? "To load its input, give it another id, or --reused-id load. Neither removes rows that were"
+                                        + " appended before: if this input replaces such rows, delete them first."
                                 : "Other targets still have the load's rows, so write that one alone, under another id."),
                 true);
     }

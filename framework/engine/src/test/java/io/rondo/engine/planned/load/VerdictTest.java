@@ -43,6 +43,7 @@ class VerdictTest {
             # An id that is used again
             a                      | b     | WARN  |          |                       | DONE!           | id x has committed other input files to t1
             a                      | b     | FAIL  |          |                       | run-id-reused   | --reused-id load
+            a                      | b     | WARN  |          |                       | DONE!           | delete them first
             a1                     | a2    | FAIL  |          |                       | run-id-reused   | other input files
             a1                     | b     | FAIL  |          |                       | run-id-reused   | other input files
             a                      | b     | LOAD  |          |                       | RUN             | runs again
