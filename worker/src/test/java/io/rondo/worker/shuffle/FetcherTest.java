@@ -59,6 +59,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -301,6 +302,22 @@ class FetcherTest {
             fetch.get();
         }
         assertEquals(List.of(), reports);
+    }
+
+    /** A longer fetch may start a {@link LocationWatch}, so a slow machine cannot fail this test. */
+    @Test
+    void aFetchOfLessThanASecondAsksTheMasterOnlyOnce() throws Exception {
+        List<MapLocation> maps = new ArrayList<>();
+        for (int i = 0; i < 9; i++) {
+            maps.add(new Holder("worker-" + i, i, 0).location());
+        }
+        locate(maps.toArray(MapLocation[]::new));
+        try (Fetcher fetcher = fetcher(new MapOutputService(), MUCH)) {
+            long start = System.nanoTime();
+            fetcher.fetch(wanted(9), reports::add, fetched -> {});
+            boolean mayWatch = System.nanoTime() - start >= TimeUnit.SECONDS.toNanos(1);
+            assertTrue(asked.get() == 1 || mayWatch, () -> asked + " requests to the master");
+        }
     }
 
     @Test
