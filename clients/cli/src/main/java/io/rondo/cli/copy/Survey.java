@@ -62,15 +62,20 @@ public final class Survey {
      * What a copy is to do.
      *
      * @param isIdle whether an inbox is empty. Its job is planned all the same, to finish dead runs, but has no true columns.
+     * @param beginsMirror whether the copy is a mirror that had no position when it was surveyed
      * @param assumptions notices on how values are read. They may concern a copy that is right, so a quiet one omits them.
      */
-    public record Result(List<Transfer> transfers, boolean isIdle, List<String> assumptions) {
+    public record Result(List<Transfer> transfers, boolean isIdle, boolean beginsMirror, List<String> assumptions) {
         /** Those that the job needs besides the user's. */
         public Map<String, String> settings(CopyArguments given) {
             if (isIdle) {
                 return Map.of(JobPlan.ONLY_RECOVERS, "true");
             } else if (given.has("append") && Location.isAddress(given.from())) {
                 return Map.of(JobPlan.APPENDS_ONCE, "true");
+            } else if (beginsMirror
+                    && !given.has("deletes")
+                    && transfers.stream().anyMatch(transfer -> transfer.action() == Action.UPSERT_AND_DELETE)) {
+                return Map.of(JobPlan.BEGINS_MIRROR, "true");
             }
             return given.one("incremental")
                     .filter(any -> transfers.stream()
@@ -99,7 +104,7 @@ public final class Survey {
         notes.forEach(note -> source.tell(note, survey::isTyped));
         orRefuse("input-unreadable", unreadable, () -> survey.noticesOfSource(transfers))
                 .forEach(Warnings::notice);
-        return new Result(transfers, isIdle, survey.assumptions);
+        return new Result(transfers, isIdle, survey.beginsMirror, survey.assumptions);
     }
 
     private boolean isTyped(String path) {

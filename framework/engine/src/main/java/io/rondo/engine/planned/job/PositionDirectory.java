@@ -87,14 +87,18 @@ public final class PositionDirectory {
         try {
             Optional<byte[]> head = bytes(PositionFormat.HEAD_BYTES);
             if (!id.equals(head.isPresent() ? PositionFormat.id(head.get()) : Position.NONE.id())) {
-                throw RondoException.user(
-                        "position-moved",
-                        "The position " + this + " has moved since this run read it: another run has committed, or it"
-                                + " was reset. This run has written nothing. Run it again for what is still new.");
+                throw moved();
             }
         } catch (PositionFormat.Unreadable e) {
             throw unreadable(e.getMessage());
         }
+    }
+
+    RondoException moved() {
+        return RondoException.user(
+                "position-moved",
+                "The position " + this + " has moved since this run read it: another run has committed, or it"
+                        + " was reset. This run has written nothing. Run it again for what is still new.");
     }
 
     /** Whether a run holds it, alive or dead. Always false in the store, which shows no reservation. */

@@ -38,6 +38,9 @@ public record JobPlan(
     /** The setting with the path of a position that other runs of the job use, and whose dead runs this one recovers. */
     public static final String UNUSED_POSITION = "rondo.unused-position";
 
+    /** The setting of a job that suits only a mirror's first run, and so is refused if its position exists. */
+    public static final String BEGINS_MIRROR = "rondo.begins-mirror";
+
     /** The setting of a job that is refused if it could append the rows of a recovered run again. */
     public static final String APPENDS_ONCE = "rondo.appends-once";
 

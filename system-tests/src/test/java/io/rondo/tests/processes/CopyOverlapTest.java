@@ -1,0 +1,115 @@
+package io.rondo.tests.processes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.base.fault.FaultPoint;
+import io.rondo.cli.CopyCommand;
+import io.rondo.testing.database.Clients;
+import io.rondo.testing.fault.Faults;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A run that overlaps a mirror's first run must not count as the first too, and delete the rows that the mirror keeps. */
+@Tag("full")
+@Tag("own-jvm")
+class CopyOverlapTest {
+    private static final String TABLE = "CREATE TABLE t (id int PRIMARY KEY, changed bigint);";
+    private static final String NEXT_DAY = "DELETE FROM t; INSERT INTO t VALUES (2, 2);";
+
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
+
+    @TempDir
+    Path directory;
+
+    private Path source;
+    private Path mirror;
+
+    @BeforeEach
+    void createTables() throws Exception {
+        source = directory.resolve("a.db");
+        mirror = directory.resolve("b.db");
+        Clients.sqlite(source, "PRAGMA journal_mode = WAL;" + TABLE + "INSERT INTO t VALUES (1, 1);");
+        Clients.sqlite(mirror, TABLE);
+    }
+
+    @AfterEach
+    void release() {
+        released.complete(null);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--run-id b, 1 2", "--run-id b --overwrite, 1 2", "--run-id a --overwrite, 1"})
+    void aRunThatWaitsForTheFirstKeepsItsRows(String options, String ids) throws Exception {
+        FutureTask<Integer> first = heldAt(FaultPoint.RUN_DECIDING, "--run-id a");
+        Clients.sqlite(source, NEXT_DAY);
+        Process second = start(options);
+        assertTrue(second.errorReader().lines().anyMatch(line -> line.contains("Waiting up to")));
+
+        release();
+
+        assertEquals(0, first.get());
+        assertEquals(0, second.waitFor());
+        assertEquals(List.of(ids.split(" ")), mirroredIds());
+    }
+
+    @Test
+    void aRunThatIsOvertakenByTheFirstIsRefusedOnce() throws Exception {
+        FutureTask<Integer> overtaken = heldAt(FaultPoint.RUN_PLACED, "--run-id b");
+        assertEquals(0, start("--run-id a").waitFor());
+        Clients.sqlite(source, NEXT_DAY);
+
+        release();
+
+        int exit = overtaken.get();
+        assertEquals(List.of("1"), mirroredIds());
+        assertEquals(2, exit);
+        assertEquals(0, start("--run-id b").waitFor());
+        assertEquals(List.of("1", "2"), mirroredIds());
+    }
+
+    private String[] copy(String options) {
+        return "jdbc:sqlite:%s jdbc:sqlite:%s --rising changed --incremental %s %s"
+                .formatted(source, mirror, directory.resolve("position"), options)
+                .split(" ");
+    }
+
+    /** Returns once a copy in this process has reached the point. The result is its exit code after {@link #release}. */
+    private FutureTask<Integer> heldAt(FaultPoint point, String options) {
+        CompletableFuture<Void> reached = new CompletableFuture<>();
+        FutureTask<Integer> run = new FutureTask<>(() -> Faults.under(
+                passed -> {
+                    if (passed == point && reached.complete(null)) {
+                        released.join();
+                    }
+                },
+                () -> {
+                    int exit = new CopyCommand().execute(copy(options)).number();
+                    reached.completeExceptionally(new AssertionError("The copy has exited with " + exit));
+                    return exit;
+                }));
+        new Thread(run).start();
+        reached.join();
+        return run;
+    }
+
+    private Process start(String options) throws IOException {
+        List<String> command = ChildJvm.command(CopyCommand.class.getName());
+        command.addAll(List.of(copy(options)));
+        return new ProcessBuilder(command).start();
+    }
+
+    private List<String> mirroredIds() throws Exception {
+        return Clients.sqlite(mirror, "SELECT id FROM t ORDER BY id;");
+    }
+}
