@@ -166,21 +166,31 @@ public final class CopyCommand extends Command {
                     recoverBy(job(rondo, given, whole.transfers(), jars, fetched, ofJob, settings), reporting);
                     ofSurvey.clear();
                 }
-                Survey.Result found = settings.has(SettingKey.RUN_ID) && !line.hasOption("dry-run")
-                        ? surveyForRetry(given, engine, ofSurvey)
-                        : survey(given, engine);
-                tellAssumptions(found, line);
-                if (!ofSurvey.containsKey(JobPlan.TAKEN)) { // such a job changes nothing
-                    tellChanges(given, found, engine, line.hasOption("dry-run") || onCluster);
+                while (true) {
+                    Survey.Result found = settings.has(SettingKey.RUN_ID) && !line.hasOption("dry-run")
+                            ? surveyForRetry(given, engine, ofSurvey)
+                            : survey(given, engine);
+                    tellAssumptions(found, line);
+                    if (!ofSurvey.containsKey(JobPlan.TAKEN)) { // such a job changes nothing
+                        tellChanges(given, found, engine, line.hasOption("dry-run") || onCluster);
+                    }
+                    List<Transfer> transfers = found.transfers();
+                    ofSurvey.putAll(found.settings(given));
+                    var report = new CopyReport(found.isIdle() ? List.of() : transfers);
+                    if (line.hasOption("dry-run")) {
+                        requireFreePaths(given, transfers, engine);
+                        return print(report.ofDryRun());
+                    }
+                    try {
+                        return await(
+                                job(rondo, given, transfers, jars, fetched, ofJob, settings), reporting, report, line);
+                    } catch (RondoException e) {
+                        if (!e.code().equals("position-moved") || !ofSurvey.containsKey(JobPlan.BEGINS_MIRROR)) {
+                            throw e;
+                        }
+                        ofSurvey.clear(); // another run has begun the mirror since the survey, so survey again
+                    }
                 }
-                List<Transfer> transfers = found.transfers();
-                ofSurvey.putAll(found.settings(given));
-                var report = new CopyReport(found.isIdle() ? List.of() : transfers);
-                if (line.hasOption("dry-run")) {
-                    requireFreePaths(given, transfers, engine);
-                    return print(report.ofDryRun());
-                }
-                return await(job(rondo, given, transfers, jars, fetched, ofJob, settings), reporting, report, line);
             }
         } finally {
             thread.setContextClassLoader(usual);

@@ -9,6 +9,7 @@ import io.rondo.testing.database.Clients;
 import io.rondo.testing.fault.Faults;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
@@ -28,6 +29,7 @@ class CopyOverlapTest {
     private static final String NEXT_DAY = "DELETE FROM t; INSERT INTO t VALUES (2, 2);";
 
     private final CompletableFuture<Void> released = new CompletableFuture<>();
+    private final List<Process> processes = new ArrayList<>();
 
     @TempDir
     Path directory;
@@ -44,7 +46,12 @@ class CopyOverlapTest {
     }
 
     @AfterEach
-    void release() {
+    void endAllRuns() {
+        release();
+        processes.forEach(Process::destroyForcibly);
+    }
+
+    private void release() {
         released.complete(null);
     }
 
@@ -54,7 +61,9 @@ class CopyOverlapTest {
         FutureTask<Integer> first = heldAt(FaultPoint.RUN_DECIDING, "--run-id a");
         Clients.sqlite(source, NEXT_DAY);
         Process second = start(options);
-        assertTrue(second.errorReader().lines().anyMatch(line -> line.contains("Waiting up to")));
+        assertTrue(CompletableFuture.supplyAsync(
+                        () -> second.errorReader().lines().anyMatch(line -> line.contains("Waiting up to")))
+                .get());
 
         release();
 
@@ -64,17 +73,26 @@ class CopyOverlapTest {
     }
 
     @Test
-    void aRunThatIsOvertakenByTheFirstIsRefusedOnce() throws Exception {
-        FutureTask<Integer> overtaken = heldAt(FaultPoint.RUN_PLACED, "--run-id b");
-        assertEquals(0, start("--run-id a").waitFor());
+    void aRunThatIsOvertakenByTheFirstKeepsItsRows() throws Exception {
+        overtake("");
+    }
+
+    /** A first run replaces a table that lacks the key. The other table gives the mirror a position. */
+    @Test
+    void aRunThatIsOvertakenByTheFirstDoesNotReplaceItsTable() throws Exception {
+        Clients.sqlite(source, TABLE.replace(" t ", " u ") + "INSERT INTO u VALUES (1, 1);");
+        Clients.sqlite(mirror, "DROP TABLE t; CREATE TABLE t (other int);");
+        overtake(" --overwrite");
+    }
+
+    private void overtake(String options) throws Exception {
+        FutureTask<Integer> overtaken = heldAt(FaultPoint.RUN_PLACED, "--run-id b" + options);
+        assertEquals(0, start("--run-id a" + options).waitFor());
         Clients.sqlite(source, NEXT_DAY);
 
         release();
 
-        int exit = overtaken.get();
-        assertEquals(List.of("1"), mirroredIds());
-        assertEquals(2, exit);
-        assertEquals(0, start("--run-id b").waitFor());
+        assertEquals(0, overtaken.get());
         assertEquals(List.of("1", "2"), mirroredIds());
     }
 
@@ -85,7 +103,7 @@ class CopyOverlapTest {
     }
 
     /** Returns once a copy in this process has reached the point. The result is its exit code after {@link #release}. */
-    private FutureTask<Integer> heldAt(FaultPoint point, String options) {
+    private FutureTask<Integer> heldAt(FaultPoint point, String options) throws Exception {
         CompletableFuture<Void> reached = new CompletableFuture<>();
         FutureTask<Integer> run = new FutureTask<>(() -> Faults.under(
                 passed -> {
@@ -99,14 +117,16 @@ class CopyOverlapTest {
                     return exit;
                 }));
         new Thread(run).start();
-        reached.join();
+        reached.get();
         return run;
     }
 
     private Process start(String options) throws IOException {
         List<String> command = ChildJvm.command(CopyCommand.class.getName());
         command.addAll(List.of(copy(options)));
-        return new ProcessBuilder(command).start();
+        Process process = new ProcessBuilder(command).start();
+        processes.add(process);
+        return process;
     }
 
     private List<String> mirroredIds() throws Exception {

@@ -73,8 +73,7 @@ public final class Survey {
             } else if (given.has("append") && Location.isAddress(given.from())) {
                 return Map.of(JobPlan.APPENDS_ONCE, "true");
             } else if (beginsMirror
-                    && !given.has("deletes")
-                    && transfers.stream().anyMatch(transfer -> transfer.action() == Action.UPSERT_AND_DELETE)) {
+                    && transfers.stream().anyMatch(transfer -> transfer.action().isIncremental())) {
                 return Map.of(JobPlan.BEGINS_MIRROR, "true");
             }
             return given.one("incremental")

@@ -110,21 +110,16 @@ final class Increments {
         return List.copyOf(moves);
     }
 
-    /** Throws USER {@code output-reserved} if another run holds one of the positions. */
-    void requireFree() {
-        inputs.keySet().forEach(uri -> new PositionDirectory(storages.apply(uri), uri).requireFree());
-    }
-
     void find(InputSplitter splitter, Purpose purpose) {
-        if (purpose != Purpose.EXPLAIN) {
-            requireFree();
-        }
         List<Reading> readings = new ArrayList<>();
         inputs.forEach((uri, places) -> {
+            PositionDirectory directory = new PositionDirectory(storages.apply(uri), uri);
+            if (purpose != Purpose.EXPLAIN) {
+                directory.requireFree();
+            }
             if (places.isEmpty()) {
                 return;
             }
-            PositionDirectory directory = new PositionDirectory(storages.apply(uri), uri);
             boolean reserved = purpose == Purpose.EXPLAIN && directory.isReserved();
             Position last = directory.read();
             if (settings.containsKey(JobPlan.BEGINS_MIRROR) && directory.exists()) {

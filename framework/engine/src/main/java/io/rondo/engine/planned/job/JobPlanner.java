@@ -168,7 +168,6 @@ public final class JobPlanner {
         evidence = readsAll ? evidence : ids.ask(evidence, request.settings());
         requireUncommitted(plan, Verdict.of(evidence));
         if (request.settings().containsKey(JobPlan.TAKEN)) {
-            increments.requireFree(); // the run that holds a position may show whose the targets are
             throw RondoException.user("output-exists", request.settings().get(JobPlan.TAKEN));
         }
         List<String> inputs =
