@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A run that overlaps a mirror's first run must not count as the first too, and delete the rows that the mirror keeps. */
+/** A mirror keeps the rows that its source deletes, also if the source or the mirror changes after a run's survey. */
 @Tag("full")
 @Tag("own-jvm")
 class CopyOverlapTest {
@@ -36,11 +36,13 @@ class CopyOverlapTest {
 
     private Path source;
     private Path mirror;
+    private String target;
 
     @BeforeEach
     void createTables() throws Exception {
         source = directory.resolve("a.db");
         mirror = directory.resolve("b.db");
+        target = "jdbc:sqlite:" + mirror;
         Clients.sqlite(source, "PRAGMA journal_mode = WAL;" + TABLE + "INSERT INTO t VALUES (1, 1);");
         Clients.sqlite(mirror, TABLE);
     }
@@ -85,6 +87,31 @@ class CopyOverlapTest {
         overtake(" --overwrite");
     }
 
+    @Test
+    void aRunThatRewritesATableForATypeDoesNotDropARowDeletedSinceItsSurvey() throws Exception {
+        target = "iceberg:jdbc:sqlite:@/lake.db --warehouse @/lake --to-schema s".replace("@", directory.toString());
+        Clients.sqlite(source, "ALTER TABLE t ADD fee int; INSERT INTO t VALUES (2, 2, 2);");
+        assertEquals(0, start("").waitFor());
+        Clients.sqlite(source, "ALTER TABLE t DROP fee; ALTER TABLE t ADD fee text; UPDATE t SET fee = 'none';");
+        FutureTask<Integer> rewrite = heldAt(FaultPoint.RUN_PLACED, "--run-id a");
+        Clients.sqlite(source, "DELETE FROM t WHERE id = 1;");
+
+        release();
+
+        assertEquals(1, rewrite.get());
+        assertEquals(List.of("1", "2"), idsInLake());
+        assertEquals(0, start("--run-id a --overwrite").waitFor());
+        assertEquals(List.of("2"), idsInLake());
+    }
+
+    private List<String> idsInLake() throws Exception {
+        String lake = target.replace("--to-schema", "--from-schema");
+        Clients.sqlite(mirror, "DROP TABLE t;");
+        String[] back = (lake + " jdbc:sqlite:" + mirror).split(" ");
+        assertEquals(0, new CopyCommand().execute(back).number());
+        return mirroredIds();
+    }
+
     private void overtake(String options) throws Exception {
         FutureTask<Integer> overtaken = heldAt(FaultPoint.RUN_PLACED, "--run-id b" + options);
         assertEquals(0, start("--run-id a" + options).waitFor());
@@ -97,8 +124,8 @@ class CopyOverlapTest {
     }
 
     private String[] copy(String options) {
-        return "jdbc:sqlite:%s jdbc:sqlite:%s --rising changed --incremental %s %s"
-                .formatted(source, mirror, directory.resolve("position"), options)
+        return "jdbc:sqlite:%s %s --rising changed --incremental %s %s"
+                .formatted(source, target, directory.resolve("position"), options)
                 .split(" ");
     }
 

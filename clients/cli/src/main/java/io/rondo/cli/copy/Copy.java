@@ -51,7 +51,7 @@ public final class Copy implements Program {
                 || (transfer.action() == Transfer.Action.CREATE && given.from().startsWith("jdbc:sqlite:"));
         return switch (transfer.action()) {
             case APPEND, APPEND_NEW -> target.append(copy);
-            case CREATE, REPLACE ->
+            case CREATE, REPLACE, REWRITE ->
                 keepsTypes ? target.replaceKeepingTypes(copy, given.declared(transfer.table())) : target.replace(copy);
             case REFILL -> target.replaceRows(copy);
             case UPSERT, UPSERT_AND_DELETE -> target.upsert(copy, Optional.empty());
@@ -60,7 +60,8 @@ public final class Copy implements Program {
 
     private record Steps(Plan plan, CopyArguments given, Optional<Tables> source, Optional<Tables> target) {
         void add(Transfer transfer, String number) {
-            Rows rows = counted(plan.read(origin(transfer)), plan.counter(COPIED, number));
+            Dataset<Long, Row> read = plan.read(origin(transfer));
+            Rows rows = counted(read, plan.counter(COPIED, number));
             // Which columns the target lacks must not show in the job, since its own commit changes that.
             if (transfer.action().appends()) {
                 rows = rows.withOptionalColumns(plan);
@@ -73,6 +74,17 @@ public final class Copy implements Program {
                         .union(gone.withColumn(MARK, Boolean.class, row -> true));
                 Table copy = transfer.table().withName(transfer.target()).withSchema(changes.schema());
                 changes.dataset().write(target.get().upsert(copy, Optional.of(MARK)));
+            } else if (transfer.action() == Transfer.Action.REWRITE) {
+                // The survey has found no deleted key, but the source may have deleted one since.
+                String copy = transfer.target();
+                Dataset<Row, Row> refused = keysMissingFrom(Rows.of(read), transfer)
+                        .map(key -> {
+                            throw DeletedKeys.refusal("a column", copy);
+                        });
+                rows.keyBy(transfer.table().key())
+                        .union(Rows.of(refused, rows.schema())
+                                .keyBy(transfer.table().key()))
+                        .write(sink(given, target.get(), transfer, rows.schema()));
             } else {
                 rows.dataset().write(sink(given, target.get(), transfer, rows.schema()));
             }
@@ -93,12 +105,18 @@ public final class Copy implements Program {
 
         /** They must not depend on the changed rows: the planner reads a source again only if its rows pass one by one. */
         private Dataset<?, Row> deletedKeys(Transfer transfer) {
-            Table keys = transfer.table()
-                    .withSchema(
-                            transfer.table().schema().select(transfer.table().key()));
+            return keysMissingFrom(Rows.of(plan.read(source.orElseThrow().read(keysOf(transfer.table())))), transfer);
+        }
+
+        /** The keys of the target's table that none of these rows has. */
+        private Dataset<Row, Row> keysMissingFrom(Rows living, Transfer transfer) {
+            Table keys = keysOf(transfer.table());
             Rows copied = Rows.of(plan.read(PresentRows.of(target.orElseThrow(), keys.withName(transfer.target()))));
-            Rows living = Rows.of(plan.read(source.orElseThrow().read(keys)));
             return copied.keyBy(keys.key()).antiJoin(living.keyBy(keys.key()));
+        }
+
+        private static Table keysOf(Table table) {
+            return table.withSchema(table.schema().select(table.key()));
         }
 
         private static Rows counted(Dataset<?, Row> rows, Counter counter) {

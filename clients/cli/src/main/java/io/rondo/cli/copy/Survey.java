@@ -295,24 +295,29 @@ public final class Survey {
                                 target.orElseThrow().describe(List.of(name)).get(0)))) {
             return Action.REPLACE;
         } else if (present.contains(name) && outgrowsCopy(table, name)) {
-            return Action.REPLACE;
+            return keepsDeletedRows() && takeStagesOfDeletes() ? Action.REWRITE : Action.REPLACE;
         } else if (!given.has("deletes") && !(beginsMirror && present.contains(name))) {
             return Action.UPSERT;
         }
+        return takeStagesOfDeletes() ? Action.UPSERT_AND_DELETE : Action.REPLACE;
+    }
+
+    private boolean takeStagesOfDeletes() {
         spareStages -= STAGES_OF_DELETES;
-        return spareStages < 0 ? Action.REPLACE : Action.UPSERT_AND_DELETE;
+        return spareStages >= 0;
+    }
+
+    private boolean keepsDeletedRows() {
+        return !given.has("deletes") && !given.has("overwrite");
     }
 
     /** Without {@code --deletes}, a copy keeps rows that its source has lost, so it is not replaced if it has such rows. */
     private boolean outgrowsCopy(Table table, String name) throws Exception {
         List<String> columns = target.orElseThrow().columnsToRewrite(table.withName(name), given.has("deletes"));
         if (!columns.isEmpty()
-                && !given.has("deletes")
-                && !given.has("overwrite")
+                && keepsDeletedRows()
                 && DeletedKeys.existIn(target.get(), name, given.source().orElseThrow(), table)) {
-            throw new IllegalPlan(
-                    "The source has another type for " + String.join(", ", columns) + ", so all rows of " + name
-                            + " must be replaced. That table has rows that the source has deleted. Add --overwrite to give them up, or mirror into a new table.");
+            throw DeletedKeys.refusal(String.join(", ", columns), name);
         }
         if (!columns.isEmpty()) {
             Warnings.notice("This run replaces all rows of " + name + ", since the source has another type for "

@@ -30,10 +30,15 @@ public record Transfer(Table table, String target, Action action, Optional<Strin
         /** Also deletes the rows whose keys the source lacks. */
         UPSERT_AND_DELETE,
         /** Replaces the rows, and keeps the columns. */
-        REFILL;
+        REFILL,
+        /** Replaces a table, but fails if that would drop one of its keys. */
+        REWRITE;
 
         public String word() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return (this == REWRITE ? REPLACE : this)
+                    .name()
+                    .toLowerCase(Locale.ROOT)
+                    .replace('_', '-');
         }
 
         boolean appends() {
@@ -41,7 +46,7 @@ public record Transfer(Table table, String target, Action action, Optional<Strin
         }
 
         boolean replaces() {
-            return this == REPLACE || this == REFILL;
+            return this == REPLACE || this == REFILL || this == REWRITE;
         }
 
         /** The arguments of a dead run may have two earlier names. */
