@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A mirror keeps the rows that its source deletes, also if the source or the mirror changes after a run's survey. */
 @Tag("full")
@@ -87,21 +88,39 @@ class CopyOverlapTest {
         overtake(" --overwrite");
     }
 
-    @Test
-    void aRunThatRewritesATableForATypeDoesNotDropARowDeletedSinceItsSurvey() throws Exception {
-        target = "iceberg:jdbc:sqlite:@/lake.db --warehouse @/lake --to-schema s".replace("@", directory.toString());
-        Clients.sqlite(source, "ALTER TABLE t ADD fee int; INSERT INTO t VALUES (2, 2, 2);");
-        assertEquals(0, start("").waitFor());
-        Clients.sqlite(source, "ALTER TABLE t DROP fee; ALTER TABLE t ADD fee text; UPDATE t SET fee = 'none';");
-        FutureTask<Integer> rewrite = heldAt(FaultPoint.RUN_PLACED, "--run-id a");
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRunThatRewritesATableForATypeDoesNotDropARowDeletedSinceItsSurvey(boolean hasRejects) throws Exception {
+        mirrorIntoLakeAndChangeAType();
+        String options = "--run-id a" + (hasRejects ? " --rejects " + directory.resolve("bad") : "");
+        FutureTask<Integer> rewrite = heldAt(FaultPoint.RUN_PLACED, options);
         Clients.sqlite(source, "DELETE FROM t WHERE id = 1;");
 
         release();
 
         assertEquals(1, rewrite.get());
         assertEquals(List.of("1", "2"), idsInLake());
-        assertEquals(0, start("--run-id a --overwrite").waitFor());
+        assertEquals(0, start(options + " --overwrite").waitFor());
         assertEquals(List.of("2"), idsInLake());
+    }
+
+    @Test
+    void aRewriteDoesNotTakeARejectForADeletedRow() throws Exception {
+        mirrorIntoLakeAndChangeAType();
+        FutureTask<Integer> rewrite = heldAt(FaultPoint.RUN_PLACED, "--run-id a --rejects " + directory.resolve("bad"));
+        Clients.sqlite(source, "UPDATE t SET changed = 'no number' WHERE id = 1;");
+
+        release();
+
+        assertEquals(0, rewrite.get());
+        assertEquals(List.of("2"), idsInLake());
+    }
+
+    private void mirrorIntoLakeAndChangeAType() throws Exception {
+        target = "iceberg:jdbc:sqlite:@/lake.db --warehouse @/lake --to-schema s".replace("@", directory.toString());
+        Clients.sqlite(source, "ALTER TABLE t ADD fee int; INSERT INTO t VALUES (2, 2, 2);");
+        assertEquals(0, start("").waitFor());
+        Clients.sqlite(source, "ALTER TABLE t DROP fee; ALTER TABLE t ADD fee text; UPDATE t SET fee = 'none';");
     }
 
     private List<String> idsInLake() throws Exception {

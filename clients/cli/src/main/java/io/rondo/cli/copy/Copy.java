@@ -8,6 +8,8 @@ import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.io.Origin;
 import io.rondo.api.io.Sink;
+import io.rondo.base.config.SettingKey;
+import io.rondo.engine.recorded.Plans;
 import io.rondo.formats.table.Row;
 import io.rondo.formats.table.Rows;
 import io.rondo.formats.table.Schema;
@@ -75,16 +77,12 @@ public final class Copy implements Program {
                 Table copy = transfer.table().withName(transfer.target()).withSchema(changes.schema());
                 changes.dataset().write(target.get().upsert(copy, Optional.of(MARK)));
             } else if (transfer.action() == Transfer.Action.REWRITE) {
-                // The survey has found no deleted key, but the source may have deleted one since.
-                String copy = transfer.target();
-                Dataset<Row, Row> refused = keysMissingFrom(Rows.of(read), transfer)
-                        .map(key -> {
-                            throw DeletedKeys.refusal("a column", copy);
-                        });
-                rows.keyBy(transfer.table().key())
-                        .union(Rows.of(refused, rows.schema())
-                                .keyBy(transfer.table().key()))
-                        .write(sink(given, target.get(), transfer, rows.schema()));
+                // The survey has found no deleted key, but the source may have deleted one since. Only the rows that
+                // are
+                // written show that in every database. A reject is not among them, though the source still has it.
+                Dataset<Row, Row> gone =
+                        hasRejects() ? deletedKeys(transfer) : keysMissingFrom(Rows.of(read), transfer);
+                failingOnAny(gone, rows, transfer).write(sink(given, target.get(), transfer, rows.schema()));
             } else {
                 rows.dataset().write(sink(given, target.get(), transfer, rows.schema()));
             }
@@ -104,7 +102,7 @@ public final class Copy implements Program {
         }
 
         /** They must not depend on the changed rows: the planner reads a source again only if its rows pass one by one. */
-        private Dataset<?, Row> deletedKeys(Transfer transfer) {
+        private Dataset<Row, Row> deletedKeys(Transfer transfer) {
             return keysMissingFrom(Rows.of(plan.read(source.orElseThrow().read(keysOf(transfer.table())))), transfer);
         }
 
@@ -113,6 +111,22 @@ public final class Copy implements Program {
             Table keys = keysOf(transfer.table());
             Rows copied = Rows.of(plan.read(PresentRows.of(target.orElseThrow(), keys.withName(transfer.target()))));
             return copied.keyBy(keys.key()).antiJoin(living.keyBy(keys.key()));
+        }
+
+        private boolean hasRejects() {
+            String key = SettingKey.REJECTS.key();
+            return !Plans.atSubmission(plan, key, settings -> settings.getOrDefault(key, ""))
+                    .isEmpty();
+        }
+
+        /** The same rows. The union adds none: it only leads the check to an output, so that the check runs. */
+        private static Dataset<Row, Row> failingOnAny(Dataset<Row, Row> deletedKeys, Rows rows, Transfer transfer) {
+            String copy = transfer.target();
+            List<String> key = transfer.table().key();
+            Dataset<Row, Row> none = deletedKeys.map(deleted -> {
+                throw DeletedKeys.refusal("a column", copy);
+            });
+            return rows.keyBy(key).union(Rows.of(none, rows.schema()).keyBy(key));
         }
 
         private static Table keysOf(Table table) {

@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * The rows of a table, or none if it is missing. That is decided only when the job is planned, since the recovery of a dead
- * run may create the table just before.
+ * run may create the table just before. Iceberg's sink does not recognise this source, so a job may replace the table that it reads.
  */
 record PresentRows<S extends Split>(Tables tables, String table, Source<Long, Row, S> rows)
         implements Source<Long, Row, S> {

@@ -295,19 +295,19 @@ public final class Survey {
                                 target.orElseThrow().describe(List.of(name)).get(0)))) {
             return Action.REPLACE;
         } else if (present.contains(name) && outgrowsCopy(table, name)) {
-            return keepsDeletedRows() && takeStagesOfDeletes() ? Action.REWRITE : Action.REPLACE;
+            return mayNotDropRows() && reserveStagesForDeletedKeys() ? Action.REWRITE : Action.REPLACE;
         } else if (!given.has("deletes") && !(beginsMirror && present.contains(name))) {
             return Action.UPSERT;
         }
-        return takeStagesOfDeletes() ? Action.UPSERT_AND_DELETE : Action.REPLACE;
+        return reserveStagesForDeletedKeys() ? Action.UPSERT_AND_DELETE : Action.REPLACE;
     }
 
-    private boolean takeStagesOfDeletes() {
+    private boolean reserveStagesForDeletedKeys() {
         spareStages -= STAGES_OF_DELETES;
         return spareStages >= 0;
     }
 
-    private boolean keepsDeletedRows() {
+    private boolean mayNotDropRows() {
         return !given.has("deletes") && !given.has("overwrite");
     }
 
@@ -315,7 +315,7 @@ public final class Survey {
     private boolean outgrowsCopy(Table table, String name) throws Exception {
         List<String> columns = target.orElseThrow().columnsToRewrite(table.withName(name), given.has("deletes"));
         if (!columns.isEmpty()
-                && keepsDeletedRows()
+                && mayNotDropRows()
                 && DeletedKeys.existIn(target.get(), name, given.source().orElseThrow(), table)) {
             throw DeletedKeys.refusal(String.join(", ", columns), name);
         }

@@ -31,7 +31,7 @@ public record Transfer(Table table, String target, Action action, Optional<Strin
         UPSERT_AND_DELETE,
         /** Replaces the rows, and keeps the columns. */
         REFILL,
-        /** Replaces a table, but fails if that would drop one of its keys. */
+        /** Replaces a table, but fails if the source has deleted one of its rows. */
         REWRITE;
 
         public String word() {
