@@ -27,7 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("own-jvm")
 class CopyOverlapTest {
     private static final String TABLE = "CREATE TABLE t (id int PRIMARY KEY, changed bigint);";
-    private static final String NEXT_DAY = "DELETE FROM t; INSERT INTO t VALUES (2, 2);";
+
+    /** Row 0 stays, since a table that is emptied during a run can fail that run as a truncation. */
+    private static final String NEXT_DAY = "DELETE FROM t WHERE id = 1; INSERT INTO t VALUES (2, 2);";
 
     private final CompletableFuture<Void> released = new CompletableFuture<>();
     private final List<Process> processes = new ArrayList<>();
@@ -44,7 +46,7 @@ class CopyOverlapTest {
         source = directory.resolve("a.db");
         mirror = directory.resolve("b.db");
         target = "jdbc:sqlite:" + mirror;
-        Clients.sqlite(source, "PRAGMA journal_mode = WAL;" + TABLE + "INSERT INTO t VALUES (1, 1);");
+        Clients.sqlite(source, "PRAGMA journal_mode = WAL;" + TABLE + "INSERT INTO t VALUES (0, 1), (1, 1);");
         Clients.sqlite(mirror, TABLE);
     }
 
@@ -59,7 +61,7 @@ class CopyOverlapTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--run-id b, 1 2", "--run-id b --overwrite, 1 2", "--run-id a --overwrite, 1"})
+    @CsvSource({"--run-id b, 0 1 2", "--run-id b --overwrite, 0 1 2", "--run-id a --overwrite, 0 1"})
     void aRunThatWaitsForTheFirstKeepsItsRows(String options, String ids) throws Exception {
         FutureTask<Integer> first = heldAt(FaultPoint.RUN_DECIDING, "--run-id a");
         Clients.sqlite(source, NEXT_DAY);
@@ -99,9 +101,9 @@ class CopyOverlapTest {
         release();
 
         assertEquals(1, rewrite.get());
-        assertEquals(List.of("1", "2"), idsInLake());
+        assertEquals(List.of("0", "1", "2"), idsInLake());
         assertEquals(0, start(options + " --overwrite").waitFor());
-        assertEquals(List.of("2"), idsInLake());
+        assertEquals(List.of("0", "2"), idsInLake());
     }
 
     @Test
@@ -113,7 +115,7 @@ class CopyOverlapTest {
         release();
 
         assertEquals(0, rewrite.get());
-        assertEquals(List.of("2"), idsInLake());
+        assertEquals(List.of("0", "2"), idsInLake());
     }
 
     private void mirrorIntoLakeAndChangeAType() throws Exception {
@@ -139,7 +141,7 @@ class CopyOverlapTest {
         release();
 
         assertEquals(0, overtaken.get());
-        assertEquals(List.of("1", "2"), mirroredIds());
+        assertEquals(List.of("0", "1", "2"), mirroredIds());
     }
 
     private String[] copy(String options) {
