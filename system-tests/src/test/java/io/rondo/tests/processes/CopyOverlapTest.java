@@ -101,6 +101,7 @@ class CopyOverlapTest {
         release();
 
         assertEquals(1, rewrite.get());
+        assertEquals(2, start(options).waitFor());
         assertEquals(List.of("0", "1", "2"), idsInLake());
         assertEquals(0, start(options + " --overwrite").waitFor());
         assertEquals(List.of("0", "2"), idsInLake());

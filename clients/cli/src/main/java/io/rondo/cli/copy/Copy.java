@@ -3,12 +3,14 @@ package io.rondo.cli.copy;
 import io.rondo.api.Args;
 import io.rondo.api.Counter;
 import io.rondo.api.Dataset;
+import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.io.Origin;
 import io.rondo.api.io.Sink;
 import io.rondo.base.config.SettingKey;
+import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.formats.table.Row;
 import io.rondo.formats.table.Rows;
@@ -124,7 +126,10 @@ public final class Copy implements Program {
             String copy = transfer.target();
             List<String> key = transfer.table().key();
             Dataset<Row, Row> none = deletedKeys.map(deleted -> {
-                throw DeletedKeys.refusal("a column", copy);
+                throw new ConnectorFailure(
+                        copy,
+                        new IllegalPlan(
+                                "The source has deleted a row that this table keeps, so this run cannot replace the table's rows. It has changed nothing. Run the copy again."));
             });
             return rows.keyBy(key).union(Rows.of(none, rows.schema()).keyBy(key));
         }

@@ -1,6 +1,5 @@
 package io.rondo.cli.copy;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
@@ -28,12 +27,6 @@ final class DeletedKeys {
         });
         long[] living = all.build().sorted().toArray();
         return !allMatch(target.read(keys.withName(copy)), digest -> Arrays.binarySearch(living, digest) >= 0);
-    }
-
-    static IllegalPlan refusal(String columns, String copy) {
-        return new IllegalPlan("The source has another type for " + columns + ", so all rows of " + copy
-                + " must be replaced. That table has rows that the source has deleted."
-                + " Add --overwrite to give them up, or mirror into a new table.");
     }
 
     private static <S extends Split> boolean allMatch(Source<Long, Row, S> keys, LongPredicate test) throws Exception {

@@ -317,7 +317,9 @@ public final class Survey {
         if (!columns.isEmpty()
                 && mayNotDropRows()
                 && DeletedKeys.existIn(target.get(), name, given.source().orElseThrow(), table)) {
-            throw DeletedKeys.refusal(String.join(", ", columns), name);
+            throw new IllegalPlan(
+                    "The source has another type for " + String.join(", ", columns) + ", so all rows of " + name
+                            + " must be replaced. That table has rows that the source has deleted. Add --overwrite to give them up, or mirror into a new table.");
         }
         if (!columns.isEmpty()) {
             Warnings.notice("This run replaces all rows of " + name + ", since the source has another type for "
