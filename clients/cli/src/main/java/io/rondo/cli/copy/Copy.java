@@ -9,9 +9,6 @@ import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.io.Origin;
 import io.rondo.api.io.Sink;
-import io.rondo.base.config.SettingKey;
-import io.rondo.engine.planned.io.ConnectorFailure;
-import io.rondo.engine.recorded.Plans;
 import io.rondo.formats.table.Row;
 import io.rondo.formats.table.Rows;
 import io.rondo.formats.table.Schema;
@@ -55,7 +52,7 @@ public final class Copy implements Program {
                 || (transfer.action() == Transfer.Action.CREATE && given.from().startsWith("jdbc:sqlite:"));
         return switch (transfer.action()) {
             case APPEND, APPEND_NEW -> target.append(copy);
-            case CREATE, REPLACE, REWRITE ->
+            case CREATE, REPLACE, REWRITE, REWRITE_WITH_REJECTS ->
                 keepsTypes ? target.replaceKeepingTypes(copy, given.declared(transfer.table())) : target.replace(copy);
             case REFILL -> target.replaceRows(copy);
             case UPSERT, UPSERT_AND_DELETE -> target.upsert(copy, Optional.empty());
@@ -78,12 +75,11 @@ public final class Copy implements Program {
                         .union(gone.withColumn(MARK, Boolean.class, row -> true));
                 Table copy = transfer.table().withName(transfer.target()).withSchema(changes.schema());
                 changes.dataset().write(target.get().upsert(copy, Optional.of(MARK)));
-            } else if (transfer.action() == Transfer.Action.REWRITE) {
-                // The survey has found no deleted key, but the source may have deleted one since. Only the rows that
-                // are
-                // written show that in every database. A reject is not among them, though the source still has it.
-                Dataset<Row, Row> gone =
-                        hasRejects() ? deletedKeys(transfer) : keysMissingFrom(Rows.of(read), transfer);
+            } else if (transfer.action().rewrites()) {
+                // The survey has found no deleted key, but the source may have deleted one since.
+                Dataset<Row, Row> gone = transfer.action() == Transfer.Action.REWRITE
+                        ? keysMissingFrom(Rows.of(read), transfer)
+                        : deletedKeys(transfer);
                 failingOnAny(gone, rows, transfer).write(sink(given, target.get(), transfer, rows.schema()));
             } else {
                 rows.dataset().write(sink(given, target.get(), transfer, rows.schema()));
@@ -115,21 +111,13 @@ public final class Copy implements Program {
             return copied.keyBy(keys.key()).antiJoin(living.keyBy(keys.key()));
         }
 
-        private boolean hasRejects() {
-            String key = SettingKey.REJECTS.key();
-            return !Plans.atSubmission(plan, key, settings -> settings.getOrDefault(key, ""))
-                    .isEmpty();
-        }
-
         /** The same rows. The union adds none: it only leads the check to an output, so that the check runs. */
         private static Dataset<Row, Row> failingOnAny(Dataset<Row, Row> deletedKeys, Rows rows, Transfer transfer) {
             String copy = transfer.target();
             List<String> key = transfer.table().key();
             Dataset<Row, Row> none = deletedKeys.map(deleted -> {
-                throw new ConnectorFailure(
-                        copy,
-                        new IllegalPlan(
-                                "The source has deleted a row that this table keeps, so this run cannot replace the table's rows. It has changed nothing. Run the copy again."));
+                throw new IllegalPlan("The source has deleted a row that " + copy + " keeps, so this run cannot replace"
+                        + " that table's rows. It has changed nothing. Run the copy again.");
             });
             return rows.keyBy(key).union(Rows.of(none, rows.schema()).keyBy(key));
         }

@@ -1,6 +1,7 @@
 package io.rondo.cli.copy;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.base.config.SettingKey;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
@@ -40,6 +41,7 @@ public final class Survey {
     private final CopyArguments given;
     private final Optional<Tables> target;
     private final SourceTables source;
+    private final boolean hasRejects;
 
     /** The columns of files whose types the user or the target gives. */
     private final Set<String> typed = new HashSet<>();
@@ -52,7 +54,8 @@ public final class Survey {
     private int spareStages;
     private boolean beginsMirror;
 
-    private Survey(CopyArguments given) {
+    private Survey(CopyArguments given, boolean hasRejects) {
+        this.hasRejects = hasRejects;
         this.given = given;
         this.target = given.target();
         this.source = new SourceTables(given);
@@ -86,7 +89,8 @@ public final class Survey {
 
     /** @param settings those of the job, whose storages this thread uses */
     public static Result of(CopyArguments given, Map<String, String> settings) {
-        var survey = new Survey(given);
+        var survey = new Survey(
+                given, !settings.getOrDefault(SettingKey.REJECTS.key(), "").isEmpty());
         String unreadable =
                 "Cannot read " + given.source().map(Object::toString).orElse(given.from());
         SourceTables source = survey.source;
@@ -295,7 +299,8 @@ public final class Survey {
                                 target.orElseThrow().describe(List.of(name)).get(0)))) {
             return Action.REPLACE;
         } else if (present.contains(name) && outgrowsCopy(table, name)) {
-            return mayNotDropRows() && reserveStagesForDeletedKeys() ? Action.REWRITE : Action.REPLACE;
+            Action checked = hasRejects ? Action.REWRITE_WITH_REJECTS : Action.REWRITE;
+            return mayNotDropRows() && reserveStagesForDeletedKeys() ? checked : Action.REPLACE;
         } else if (!given.has("deletes") && !(beginsMirror && present.contains(name))) {
             return Action.UPSERT;
         }

@@ -31,14 +31,13 @@ public record Transfer(Table table, String target, Action action, Optional<Strin
         UPSERT_AND_DELETE,
         /** Replaces the rows, and keeps the columns. */
         REFILL,
-        /** Replaces a table, but fails if the source has deleted one of its rows. */
-        REWRITE;
+        /** Replaces a table, but fails if the new rows lack one of its keys. That check needs no snapshot. */
+        REWRITE,
+        /** Reads the source's keys separately for that check, since a reject is not a deleted row. */
+        REWRITE_WITH_REJECTS;
 
         public String word() {
-            return (this == REWRITE ? REPLACE : this)
-                    .name()
-                    .toLowerCase(Locale.ROOT)
-                    .replace('_', '-');
+            return (rewrites() ? REPLACE : this).name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
         boolean appends() {
@@ -46,7 +45,11 @@ public record Transfer(Table table, String target, Action action, Optional<Strin
         }
 
         boolean replaces() {
-            return this == REPLACE || this == REFILL || this == REWRITE;
+            return this == REPLACE || this == REFILL || rewrites();
+        }
+
+        boolean rewrites() {
+            return this == REWRITE || this == REWRITE_WITH_REJECTS;
         }
 
         /** The arguments of a dead run may have two earlier names. */
