@@ -88,7 +88,7 @@ public final class Sorter implements Closeable {
                 settings.progress().run();
                 boolean yields = granted > 0 && settings.share().isOverdrawn();
                 int large = reader.chunk().length > USUAL_CHUNK ? reader.chunk().length : 0;
-                if (yields || load.isLopsided() || (load.isFull(large) && !load.grow(large))) {
+                if (yields || !load.coverArrays() || (load.isFull(large) && !load.grow(large))) {
                     runs.add(spill(new SortedRun(load.buffer, keys)));
                     load = new Load(load.expected - load.encoded);
                 }
@@ -182,9 +182,17 @@ public final class Sorter implements Closeable {
             return buffer.bytes() + (long) RowOrder.BYTES_PER_ROW * buffer.size();
         }
 
-        /** Whether later rows were so unlike the first that some arrays have grown while others stay empty. */
-        boolean isLopsided() {
-            return buffer.allocated() > FIRST_BYTES + (settings.memoryBytes() + granted) / 4 * 5;
+        /**
+         * Asks for more memory if later rows were so unlike the first that some arrays have grown while others stay
+         * empty. Returns false if there is too little for the arrays.
+         */
+        boolean coverArrays() {
+            long excess = buffer.allocated() - FIRST_BYTES - (settings.memoryBytes() + granted) / 4 * 5;
+            if (excess > 0 && !settings.share().acquire(excess)) {
+                return false;
+            }
+            granted += Math.max(0, excess);
+            return true;
         }
 
         /** @param large the bytes of the next chunk if it is unusually large, and else 0 */

@@ -98,6 +98,17 @@ class SorterTest {
     }
 
     @Test
+    void firstRowsThatAreMuchWiderThanTheRest() throws IOException {
+        List<Sent> rows = new ArrayList<>();
+        for (int number = 0; number < 12_000; number++) {
+            String text = "é".repeat(number < 5 ? 120_000 : 1);
+            rows.add(new Sent(
+                    new Key("", random.nextInt()), new Row(number, text, null, null, null, null, null, null, null)));
+        }
+        check(Codecs.key(Key.class), rows);
+    }
+
+    @Test
     void aSpillThatCannotBeWrittenFailsTheSort() throws IOException {
         Codec<Key> keys = Codecs.key(Key.class);
         List<SegmentSource> segments = segments(rows(() -> new Key("", 0)), keys);
@@ -214,7 +225,11 @@ class SorterTest {
     }
 
     private void check(Codec<Key> keys, Supplier<Key> drawn) throws IOException {
-        List<Sent> expected = rows(drawn);
+        check(keys, rows(drawn));
+    }
+
+    private void check(Codec<Key> keys, List<Sent> rows) throws IOException {
+        List<Sent> expected = new ArrayList<>(rows);
         List<SegmentSource> segments = segments(expected, keys);
         expected.sort(
                 Comparator.comparing(Sent::key, Comparator.comparing(Key::group).thenComparingInt(Key::rank)));
