@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.rondo</groupId>
     <artifactId>rondo-parent</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0-SNAPSHOT</version>
   </parent>
   <artifactId>rondo-distribution</artifactId>
   <name>rondo-distribution</name>
