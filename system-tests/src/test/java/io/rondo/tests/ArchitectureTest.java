@@ -102,7 +102,7 @@ class ArchitectureTest {
                     "io.rondo.engine.planned.legacy",
                     "io.rondo.mapreduce.classes",
                     "io.rondo.engine.data.bytecode",
-                    "io.rondo.engine.planned.usage..",
+                    "io.rondo.engine.planned.analysis..",
                     "io.rondo.engine.data.loop"),
             new Confinement("hash4j", List.of("com.dynatrace.hash4j.."), "io.rondo.engine.recorded.aggregate"),
             new Confinement("TPC-H's generator", List.of("io.trino.tpch.."), "io.rondo.examples.tpch"),

@@ -27,7 +27,7 @@ final class CompletionScript {
     private static final String PATH_PLACEHOLDERS = "(FILE|DIR|JAR).*";
 
     /** What may follow at one place. */
-    private static final class Place {
+    private static final class Choices {
         final Map<String, String> purposes = new LinkedHashMap<>();
         boolean files;
 
@@ -43,7 +43,7 @@ final class CompletionScript {
         }
     }
 
-    private final Map<String, Place> places = new LinkedHashMap<>();
+    private final Map<String, Choices> places = new LinkedHashMap<>();
 
     /** The actions and options are those of {@code bin/rondo} itself. */
     CompletionScript(List<CommandList.Entry> commands, Actions<?> actions, Options options) {
@@ -61,8 +61,8 @@ final class CompletionScript {
                 .forEach(example -> at(SUBMIT + " " + SubmitCommand.EXAMPLES).offer(example.name(), example.purpose()));
     }
 
-    private Place at(String key) {
-        return places.computeIfAbsent(key, missing -> new Place());
+    private Choices at(String key) {
+        return places.computeIfAbsent(key, missing -> new Choices());
     }
 
     private void addCommand(CommandList.Entry entry) {
@@ -104,7 +104,7 @@ final class CompletionScript {
     }
 
     /** A placeholder such as {@code N|none} names the words that an option takes. */
-    private static void addValues(Place place, Option option) {
+    private static void addValues(Choices place, Option option) {
         if ("D".equals(option.getOpt())) {
             for (SettingKey setting : SettingKey.values()) {
                 place.offer(setting.key() + "=", "");

@@ -7,7 +7,7 @@ import io.rondo.api.Output;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.codec.NoCodecException;
-import io.rondo.engine.planned.usage.TaskCode;
+import io.rondo.engine.planned.analysis.TaskCode;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.RecordTypes;
 import io.rondo.formats.avro.StoredRecords;

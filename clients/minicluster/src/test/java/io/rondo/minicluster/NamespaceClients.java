@@ -202,7 +202,7 @@ final class NamespaceClients implements AutoCloseable {
         Map<String, List<io.rondo.testing.linear.RecordedOperation<Operation, String>>> parts =
                 history.by(Operation::part);
         parts.forEach((part, operations) -> {
-            Linearizability.Verdict verdict = Linearizability.check(new Model(), operations, STEPS);
+            Linearizability.Result verdict = Linearizability.check(new Model(), operations, STEPS);
             assertEquals(
                     Outcome.LINEARIZABLE,
                     verdict.outcome(),

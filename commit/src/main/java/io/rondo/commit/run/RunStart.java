@@ -8,9 +8,9 @@ import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.job.PlanningListener;
-import io.rondo.engine.planned.load.Evidence;
-import io.rondo.engine.planned.load.Evidence.DeadRun;
-import io.rondo.engine.planned.load.Verdict;
+import io.rondo.engine.planned.runs.Evidence;
+import io.rondo.engine.planned.runs.Evidence.DeadRun;
+import io.rondo.engine.planned.runs.LoadDecision;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.reject.RejectingFormat;
@@ -117,14 +117,15 @@ public final class RunStart implements PlanningListener {
                     mayHaveSameRows(submission, run),
                     Recovery.commandAt(run.place())));
         }
-        Verdict verdict = Verdict.of(Evidence.of(plan.runId(), incremental).withDeadRuns(dead, repeatable));
+        LoadDecision decision =
+                LoadDecision.of(Evidence.of(plan.runId(), incremental).withDeadRuns(dead, repeatable));
         // Forgotten no sooner: if planning fails, the next try must still find the commit.
-        if (verdict.isDoneOrThrow()) {
+        if (decision.isDoneOrThrow()) {
             lastStep.execute(recovery::forgetFinished);
-            return same.map(recovered -> succeeded(recovered, submission, verdict.reason()));
+            return same.map(recovered -> succeeded(recovered, submission, decision.reason()));
         }
-        if (verdict.doubtful()) {
-            LOG.warn("{}", verdict.reason());
+        if (decision.doubtful()) {
+            LOG.warn("{}", decision.reason());
         }
         recovery.forgetFinished();
         return Optional.empty();

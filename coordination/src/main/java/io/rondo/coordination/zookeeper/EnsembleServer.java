@@ -53,14 +53,14 @@ public final class EnsembleServer implements AutoCloseable {
     private static final long PAUSE_NANOS = 5_000_000;
 
     /** The server's number in the ensemble, and the addresses of the servers. */
-    public record Place(int number, List<String> servers, Address clients) {
+    public record Membership(int number, List<String> servers, Address clients) {
         /**
          * @param number of this server, from 1
          * @param servers all servers, in the same order everywhere, each {@code host:port:port}, with a port for
          *     followers and a port for elections
          * @param clients the address for clients
          */
-        public Place {
+        public Membership {
             servers = List.copyOf(servers);
             if (number < 1 || number > servers.size()) {
                 throw RondoException.user(
@@ -93,12 +93,12 @@ public final class EnsembleServer implements AutoCloseable {
         }
     }
 
-    private final Place place;
+    private final Membership place;
     private final DataDirectory directory;
     private final ServerSupervisor supervisor;
     private final DatadirCleanupManager purge;
 
-    private EnsembleServer(Place place, DataDirectory directory, ServerSupervisor supervisor) {
+    private EnsembleServer(Membership place, DataDirectory directory, ServerSupervisor supervisor) {
         this.place = place;
         this.directory = directory;
         this.supervisor = supervisor;
@@ -205,12 +205,12 @@ public final class EnsembleServer implements AutoCloseable {
      *
      * @param secret that the servers and their clients must have; empty for none
      */
-    public static EnsembleServer start(Path data, Place place, byte[] secret) {
+    public static EnsembleServer start(Path data, Membership place, byte[] secret) {
         return start(data, place, secret, Optional.empty(), SYNC_SECONDS);
     }
 
     /** The same with TLS on all ports, if there is a bundle, and with another limit than {@link #SYNC_SECONDS}. */
-    static EnsembleServer start(Path data, Place place, byte[] secret, Optional<Bundle> tls, int syncSeconds) {
+    static EnsembleServer start(Path data, Membership place, byte[] secret, Optional<Bundle> tls, int syncSeconds) {
         tls.map(Certificates::load).ifPresent(own -> requireOwnEntry(place, own));
         DataDirectory directory = DataDirectory.take(data, ServerDefaults.DIRECTORY);
         try {
@@ -229,7 +229,7 @@ public final class EnsembleServer implements AutoCloseable {
     }
 
     /** Checks that the ports for other servers are free. ZooKeeper itself would find out later, on other threads. */
-    private static void requireFree(Place place, boolean onAllAddresses) throws IOException {
+    private static void requireFree(Membership place, boolean onAllAddresses) throws IOException {
         for (Address own : place.own()) {
             try (ServerSocket socket = new ServerSocket()) {
                 socket.setReuseAddress(true);
@@ -244,7 +244,7 @@ public final class EnsembleServer implements AutoCloseable {
     }
 
     /** Behind NAT, only the certificate tells this server's entry from that of another. */
-    private static void requireOwnEntry(Place place, Certificates certificates) {
+    private static void requireOwnEntry(Membership place, Certificates certificates) {
         List<String> hosts = certificates.current().own().hosts();
         if (hosts.stream().noneMatch(place.ownHost()::equalsIgnoreCase) && !new ThisHost().is(place.ownHost())) {
             throw RondoException.user(
@@ -256,11 +256,12 @@ public final class EnsembleServer implements AutoCloseable {
     }
 
     /** ZooKeeper's ports for other servers listen on the server's entry or on all addresses, and on nothing else. */
-    private static boolean listensOnAllAddresses(Place place, Optional<Bundle> tls) {
+    private static boolean listensOnAllAddresses(Membership place, Optional<Bundle> tls) {
         return tls.isPresent() && (Address.isWildcard(place.clients().host()) || !new ThisHost().is(place.ownHost()));
     }
 
-    private static ServerInstance run(Path data, Place place, byte[] secret, Optional<Bundle> tls, int syncSeconds) {
+    private static ServerInstance run(
+            Path data, Membership place, byte[] secret, Optional<Bundle> tls, int syncSeconds) {
         try {
             requireFree(place, listensOnAllAddresses(place, tls));
             Peer peer = new Peer(data, secret, tls.map(Certificates::load));
@@ -283,7 +284,7 @@ public final class EnsembleServer implements AutoCloseable {
         }
     }
 
-    static QuorumPeerConfig config(Path data, Place place, byte[] secret, Optional<Bundle> tls, int syncSeconds)
+    static QuorumPeerConfig config(Path data, Membership place, byte[] secret, Optional<Bundle> tls, int syncSeconds)
             throws IOException, ConfigException {
         Files.writeString(data.resolve("myid"), Integer.toString(place.number()));
         int longestSession = Math.max(ServerDefaults.MAX_SESSION_MILLIS, SYNCS_PER_SESSION * syncSeconds * 1_000);

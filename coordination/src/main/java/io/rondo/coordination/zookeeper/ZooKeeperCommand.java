@@ -66,8 +66,8 @@ public final class ZooKeeperCommand extends DaemonCommand {
                     null);
         }
         Address clients = bind(line, settings);
-        EnsembleServer.Place place =
-                new EnsembleServer.Place(number(line, "number", 0, 1, servers.size()), servers, clients);
+        EnsembleServer.Membership place =
+                new EnsembleServer.Membership(number(line, "number", 0, 1, servers.size()), servers, clients);
         int sync = number(line, "sync-seconds", EnsembleServer.SYNC_SECONDS, 1, 60);
         if (tls.isEmpty()) {
             Secrets.requireLoopback(clients.host());

@@ -43,8 +43,8 @@ class EnsembleServerTest {
     }
 
     private EnsembleServer start(int number, List<String> servers, byte[] secret) throws IOException {
-        EnsembleServer.Place place =
-                new EnsembleServer.Place(number, servers, new Address("127.0.0.1", ReservedPorts.next()));
+        EnsembleServer.Membership place =
+                new EnsembleServer.Membership(number, servers, new Address("127.0.0.1", ReservedPorts.next()));
         return EnsembleServer.start(directory.resolve("zookeeper-" + number), place, secret);
     }
 
@@ -104,22 +104,23 @@ class EnsembleServerTest {
     void anInvalidPlaceIsRefused() {
         Address clients = new Address("127.0.0.1", 0);
         assertThrows(
-                RondoException.class, () -> new EnsembleServer.Place(4, List.of("a:1:2", "b:1:2", "c:1:2"), clients));
-        assertThrows(RondoException.class, () -> new EnsembleServer.Place(1, List.of("a:1"), clients));
+                RondoException.class,
+                () -> new EnsembleServer.Membership(4, List.of("a:1:2", "b:1:2", "c:1:2"), clients));
+        assertThrows(RondoException.class, () -> new EnsembleServer.Membership(1, List.of("a:1"), clients));
     }
 
     @Test
     void aServerMayHaveAnIpv6Address() {
-        EnsembleServer.Place place =
-                new EnsembleServer.Place(2, List.of("a:1:2", "[2001:db8::2]:3:4"), new Address("::", 0));
+        EnsembleServer.Membership place =
+                new EnsembleServer.Membership(2, List.of("a:1:2", "[2001:db8::2]:3:4"), new Address("::", 0));
 
         assertEquals(List.of(new Address("2001:db8::2", 3), new Address("2001:db8::2", 4)), place.own());
     }
 
     @Test
     void theLimitForASlowServerIsGivenInSeconds() throws Exception {
-        EnsembleServer.Place place =
-                new EnsembleServer.Place(1, servers(), new Address("127.0.0.1", ReservedPorts.next()));
+        EnsembleServer.Membership place =
+                new EnsembleServer.Membership(1, servers(), new Address("127.0.0.1", ReservedPorts.next()));
         QuorumPeerConfig config = EnsembleServer.config(directory, place, new byte[0], Optional.empty(), 10);
         assertEquals(10_000, config.getSyncLimit() * config.getTickTime());
         assertEquals(50_000, config.getInitLimit() * config.getTickTime());

@@ -61,8 +61,8 @@ class FullDiskTest {
     @Tag("full")
     void aServerOfAnEnsembleIsRestartedWhenThereIsSpace() throws Exception {
         String others = "127.0.0.1:" + ReservedPorts.next() + ":" + ReservedPorts.next();
-        EnsembleServer.Place place =
-                new EnsembleServer.Place(1, List.of(others), new Address("127.0.0.1", ReservedPorts.next()));
+        EnsembleServer.Membership place =
+                new EnsembleServer.Membership(1, List.of(others), new Address("127.0.0.1", ReservedPorts.next()));
         try (EnsembleServer server = EnsembleServer.start(directory, place, new byte[0])) {
             List<Path> logs = new ArrayList<>();
             for (int i = 1; i < 9; i++) {

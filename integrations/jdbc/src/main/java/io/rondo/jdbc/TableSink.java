@@ -11,7 +11,7 @@ import io.rondo.engine.planned.io.Participant;
 import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.engine.planned.io.TrackedSink;
-import io.rondo.engine.planned.load.Evidence.Fate;
+import io.rondo.engine.planned.runs.Evidence.Fate;
 import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.api.io.Attempt;
 import io.rondo.commit.output.ClusterClaim;
 import io.rondo.engine.planned.io.Participant;
-import io.rondo.engine.planned.load.Evidence.Target;
+import io.rondo.engine.planned.runs.Evidence.Target;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jdbc.Jdbc;

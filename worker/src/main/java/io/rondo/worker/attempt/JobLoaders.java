@@ -1,8 +1,8 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.engine.planned.classloading.DebuggedClasses;
 import io.rondo.engine.planned.job.JobClassLoader;
-import io.rondo.engine.planned.loading.DebuggedClasses;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.jobmaster.client.submit.HadoopJobs;

@@ -1,7 +1,7 @@
 package io.rondo.worker.child;
 
+import io.rondo.engine.planned.classloading.UnloadingClassLoader;
 import io.rondo.engine.planned.job.JobClassLoader;
-import io.rondo.engine.planned.loading.UnloadingClassLoader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.Authenticator;

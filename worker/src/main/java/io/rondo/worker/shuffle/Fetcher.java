@@ -40,7 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets a reducer's segment of each map output, with one {@link WorkerVisit} to each worker. It visits four workers at a time,
+ * Gets a reducer's segment of each map output, with one {@link FetchRequest} to each worker. It visits four workers at a time,
  * in a random order, so that the reducers of a job spread over all of them.
  *
  * <p>While maps still run, it waits until half of the outputs that it lacks are there, and fetches these. Most bytes thus
@@ -66,7 +66,7 @@ public final class Fetcher implements ShuffleReader {
     private final SegmentReceiver receiver;
 
     /** Segments that are read from other attempts' files instead of being copied. */
-    private final List<WorkerVisit.Fetched> inPlace = new ArrayList<>();
+    private final List<FetchRequest.Fetched> inPlace = new ArrayList<>();
 
     private ExecutorService threads;
 
@@ -148,7 +148,7 @@ public final class Fetcher implements ShuffleReader {
         }
 
         /** Takes the segments that this process keeps in memory, and returns the visits for the others. */
-        private List<WorkerVisit> plan(List<MapLocation> ready) {
+        private List<FetchRequest> plan(List<MapLocation> ready) {
             Map<String, List<MapLocation>> byWorker = new HashMap<>();
             KeptOutputs kept = local.kept().orElse(null);
             for (MapLocation map : ready) {
@@ -156,38 +156,38 @@ public final class Fetcher implements ShuffleReader {
                         kept == null ? Optional.empty() : kept.find(map.attempt(), wanted.segment());
                 if (here.isPresent()) {
                     missing.clear(map.attempt().task());
-                    take(new WorkerVisit.Fetched(map, here.get(), true));
+                    take(new FetchRequest.Fetched(map, here.get(), true));
                 } else {
                     byWorker.computeIfAbsent(map.worker(), name -> new ArrayList<>())
                             .add(map);
                 }
             }
-            List<WorkerVisit> visits = new ArrayList<>();
+            List<FetchRequest> visits = new ArrayList<>();
             byWorker.values().forEach(maps -> visits.add(visit(maps, wanted.segment())));
             Collections.shuffle(visits, ThreadLocalRandom.current());
             return visits;
         }
 
         /** A visit that has more to ask goes to the end of the queue, so that a busy worker holds up no other. */
-        private void visitAll(List<WorkerVisit> visits, long seen) throws IOException, InterruptedException {
+        private void visitAll(List<FetchRequest> visits, long seen) throws IOException, InterruptedException {
             // If this task's own worker is lost, so is the task.
             boolean remote =
                     visits.stream().anyMatch(visit -> !visit.last().worker().equals(worker));
             if (remote && threads == null) {
                 threads = Executors.newFixedThreadPool(MAX_CONCURRENT, new DaemonThreads("fetch"));
             }
-            CompletionService<WorkerVisit> asked = new ExecutorCompletionService<>(remote ? threads : Runnable::run);
+            CompletionService<FetchRequest> asked = new ExecutorCompletionService<>(remote ? threads : Runnable::run);
             long watchFrom = System.nanoTime() + UNWATCHED_NANOS;
             int open = visits.size();
             visits.forEach(visit -> asked.submit(visit::ask));
             try (LocationWatch watch = new LocationWatch(master, locations, seen, visits)) {
                 while (open > 0) {
-                    Future<WorkerVisit> answered = asked.poll(watchFrom - System.nanoTime(), TimeUnit.NANOSECONDS);
+                    Future<FetchRequest> answered = asked.poll(watchFrom - System.nanoTime(), TimeUnit.NANOSECONDS);
                     if (answered == null) {
                         watch.start();
                         answered = asked.take();
                     }
-                    WorkerVisit visit = result(answered);
+                    FetchRequest visit = result(answered);
                     if (visit.isOver()) {
                         settle(visit);
                         open--;
@@ -199,10 +199,10 @@ public final class Fetcher implements ShuffleReader {
             }
         }
 
-        private void settle(WorkerVisit visit) {
+        private void settle(FetchRequest visit) {
             visit.settled().forEach(map -> missing.clear(map.attempt().task()));
             visit.fetched.forEach(this::take);
-            for (WorkerVisit.Missed missed : visit.missed) {
+            for (FetchRequest.Missed missed : visit.missed) {
                 MapLocation map = missed.map();
                 missing.set(map.attempt().task());
                 locations.doubt(map);
@@ -210,7 +210,7 @@ public final class Fetcher implements ShuffleReader {
                         wanted.reader(), map.attempt(), missed.reason(), missed.certain(), map.worker()));
             }
             if (!visit.missed.isEmpty()) {
-                WorkerVisit.Missed first = visit.missed.get(0);
+                FetchRequest.Missed first = visit.missed.get(0);
                 LOG.warn(
                         "A map output could not be fetched from {}: {}",
                         first.map().bulk(),
@@ -218,7 +218,7 @@ public final class Fetcher implements ShuffleReader {
             }
         }
 
-        private void take(WorkerVisit.Fetched fetched) {
+        private void take(FetchRequest.Fetched fetched) {
             if (!fetched.segment().isEmpty()) {
                 segments[fetched.map().attempt().task()] = fetched.segment();
                 if (fetched.inPlace()) {
@@ -232,18 +232,18 @@ public final class Fetcher implements ShuffleReader {
         }
     }
 
-    private WorkerVisit visit(List<MapLocation> maps, int partition) {
+    private FetchRequest visit(List<MapLocation> maps, int partition) {
         Address address = Address.parse(maps.get(0).bulk());
         boolean own = maps.get(0).worker().equals(worker);
         Optional<MapOutputService> inProcess = local.service().filter(service -> own);
-        WorkerVisit.Connection connection =
+        FetchRequest.Connection connection =
                 request -> inProcess.isPresent() && request instanceof ShuffleRequest.ReadPartition read
                         ? inProcess.get().open(read)
                         : network.workerClient(address).read(ShuffleRequest.WIRE.encode(request));
-        return new WorkerVisit(maps, partition, connection, own || known.isThisHost(address.host()), known, receiver);
+        return new FetchRequest(maps, partition, connection, own || known.isThisHost(address.host()), known, receiver);
     }
 
-    private static WorkerVisit result(Future<WorkerVisit> future) throws IOException, InterruptedException {
+    private static FetchRequest result(Future<FetchRequest> future) throws IOException, InterruptedException {
         try {
             return future.get();
         } catch (ExecutionException e) {
@@ -269,7 +269,7 @@ public final class Fetcher implements ShuffleReader {
     @Override
     public int reportDamagedOutputs(AttemptId reduce, Consumer<Report> reports) {
         int damaged = 0;
-        for (WorkerVisit.Fetched one : inPlace) {
+        for (FetchRequest.Fetched one : inPlace) {
             try {
                 SegmentCheck.check(one.segment());
             } catch (CorruptSegment | NoSuchFileException e) {

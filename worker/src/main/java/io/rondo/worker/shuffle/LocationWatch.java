@@ -18,11 +18,11 @@ final class LocationWatch implements AutoCloseable {
     private final JobMasterClient master;
     private final StageLocations locations;
     private final long seen;
-    private final List<WorkerVisit> visits;
+    private final List<FetchRequest> visits;
     private Thread thread;
 
     /** @param seen the answer of the master from which the visits were planned */
-    LocationWatch(JobMasterClient master, StageLocations locations, long seen, List<WorkerVisit> visits) {
+    LocationWatch(JobMasterClient master, StageLocations locations, long seen, List<FetchRequest> visits) {
         this.master = master;
         this.locations = locations;
         this.seen = seen;
@@ -44,10 +44,10 @@ final class LocationWatch implements AutoCloseable {
                 answer = locations.await(master, answer);
                 visits.stream()
                         .filter(visit -> locations.hasMoved(visit.last()))
-                        .forEach(WorkerVisit::leave);
+                        .forEach(FetchRequest::leave);
             }
         } catch (CancellationException jobOver) {
-            visits.forEach(WorkerVisit::leave);
+            visits.forEach(FetchRequest::leave);
         } catch (InterruptedException | RondoException e) {
             // The visits need no master, and end by their own timeouts.
             LOG.debug("The locations of map outputs are no longer watched: {}", e.toString());

@@ -126,7 +126,7 @@ class RandomGraphsTest {
     }
 
     private void check(int programs, Set<Habit> habits, Trial.Runner runner) {
-        Map<Trial.Verdict, Integer> verdicts = new ConcurrentSkipListMap<>();
+        Map<Trial.Grade, Integer> verdicts = new ConcurrentSkipListMap<>();
         NavigableMap<Long, Throwable> failures = new ConcurrentSkipListMap<>();
         AtomicLong next = new AtomicLong(SEED);
         IntStream.range(0, programs).parallel().forEach(program -> {

@@ -25,8 +25,8 @@ import org.apache.hadoop.hdfs.protocol.SnapshotDiffReport.DiffType;
 final class SnapshotDifference {
     private static final Node ROOT = new Node(0, "");
 
-    private final Map<Node, Place> before;
-    private final Map<Node, Place> after;
+    private final Map<Node, Location> before;
+    private final Map<Node, Location> after;
     /** What exists in both states, with all directories above it in the first one. */
     private final Set<Node> kept = new HashSet<>();
 
@@ -38,13 +38,13 @@ final class SnapshotDifference {
     private record Node(long inode, String name) {}
 
     /** @param path relative to the compared directory */
-    private record Place(Node parent, String path, PathStatus status) {
+    private record Location(Node parent, String path, PathStatus status) {
         String name() {
             return path.substring(path.lastIndexOf('/') + 1);
         }
     }
 
-    private SnapshotDifference(Map<Node, Place> before, Map<Node, Place> after) {
+    private SnapshotDifference(Map<Node, Location> before, Map<Node, Location> after) {
         this.before = before;
         this.after = after;
         before.forEach((node, place) -> {
@@ -94,19 +94,19 @@ final class SnapshotDifference {
     }
 
     /** Everything below a directory, parents before their children. */
-    private static Map<Node, Place> places(FileStore store, String root) {
-        Map<Node, Place> places = new LinkedHashMap<>();
-        places.put(ROOT, new Place(ROOT, "", store.status(root).orElseThrow(() -> missing(root))));
+    private static Map<Node, Location> places(FileStore store, String root) {
+        Map<Node, Location> places = new LinkedHashMap<>();
+        places.put(ROOT, new Location(ROOT, "", store.status(root).orElseThrow(() -> missing(root))));
         List<Node> directories = new ArrayList<>(List.of(ROOT));
         for (int i = 0; i < directories.size(); i++) {
             Node parent = directories.get(i);
-            Place directory = places.get(parent);
+            Location directory = places.get(parent);
             String prefix = directory.path().isEmpty() ? "" : directory.path() + "/";
             for (PathStatus child : store.list(root + (prefix.isEmpty() ? "" : "/" + directory.path()))) {
                 String name = child.path().substring(child.path().lastIndexOf('/') + 1);
                 boolean sealed = child.inode() == directory.status().inode();
                 Node node = new Node(child.inode(), sealed ? parent.name() + "/" + name : "");
-                places.put(node, new Place(parent, prefix + name, child));
+                places.put(node, new Location(parent, prefix + name, child));
                 if (child.directory()) {
                     directories.add(node);
                 }
@@ -148,7 +148,7 @@ final class SnapshotDifference {
         return entries;
     }
 
-    private static Map<Node, Set<Node>> children(Map<Node, Place> places) {
+    private static Map<Node, Set<Node>> children(Map<Node, Location> places) {
         Map<Node, Set<Node>> children = new HashMap<>();
         places.forEach((node, place) -> {
             if (!node.equals(ROOT)) {
@@ -161,8 +161,8 @@ final class SnapshotDifference {
 
     /** Whether a kept path has another name or directory. Its path also changes if a directory above it is renamed. */
     private boolean isRenamed(Node node) {
-        Place old = before.get(node);
-        Place now = after.get(node);
+        Location old = before.get(node);
+        Location now = after.get(node);
         return kept.contains(node)
                 && !(old.parent().equals(now.parent()) && old.name().equals(now.name()));
     }

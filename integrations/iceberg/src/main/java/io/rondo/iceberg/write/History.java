@@ -1,6 +1,6 @@
 package io.rondo.iceberg.write;
 
-import io.rondo.engine.planned.load.Evidence.Fate;
+import io.rondo.engine.planned.runs.Evidence.Fate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.rondo.api.io.SinkWriter;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.engine.planned.io.TrackedSink;
-import io.rondo.engine.planned.load.Evidence.Fate;
+import io.rondo.engine.planned.runs.Evidence.Fate;
 import io.rondo.formats.row.RowType;
 import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.iceberg.catalog.Selectors;

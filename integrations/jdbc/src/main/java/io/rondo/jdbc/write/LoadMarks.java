@@ -1,6 +1,6 @@
 package io.rondo.jdbc.write;
 
-import io.rondo.engine.planned.load.Evidence.Fate;
+import io.rondo.engine.planned.runs.Evidence.Fate;
 import java.sql.SQLException;
 import java.util.List;
 

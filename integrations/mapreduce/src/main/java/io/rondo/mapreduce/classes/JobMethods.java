@@ -1,9 +1,9 @@
 package io.rondo.mapreduce.classes;
 
 import io.rondo.engine.data.bytecode.ClassFile;
-import io.rondo.engine.planned.loading.Organisations;
-import io.rondo.engine.planned.usage.code.CallGraph;
-import io.rondo.engine.planned.usage.code.Callee;
+import io.rondo.engine.planned.analysis.code.CallGraph;
+import io.rondo.engine.planned.analysis.code.Callee;
+import io.rondo.engine.planned.classloading.Organisations;
 import io.rondo.mapreduce.classes.MethodCode.Member;
 import java.io.IOException;
 import java.lang.reflect.Field;

@@ -1,6 +1,6 @@
 package io.rondo.mapreduce.classes;
 
-import io.rondo.engine.planned.usage.code.Callee;
+import io.rondo.engine.planned.analysis.code.Callee;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;

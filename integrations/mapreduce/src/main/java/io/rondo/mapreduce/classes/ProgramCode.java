@@ -1,6 +1,6 @@
 package io.rondo.mapreduce.classes;
 
-import io.rondo.engine.planned.usage.code.CallGraph;
+import io.rondo.engine.planned.analysis.code.CallGraph;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collection;

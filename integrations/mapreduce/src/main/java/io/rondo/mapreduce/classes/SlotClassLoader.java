@@ -1,7 +1,7 @@
 package io.rondo.mapreduce.classes;
 
+import io.rondo.engine.planned.classloading.UnloadingClassLoader;
 import io.rondo.engine.planned.job.JobClassLoader;
-import io.rondo.engine.planned.loading.UnloadingClassLoader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Field;

@@ -1,6 +1,6 @@
 package io.rondo.mapreduce.classes;
 
-import io.rondo.engine.planned.loading.UnloadingClassLoader;
+import io.rondo.engine.planned.classloading.UnloadingClassLoader;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

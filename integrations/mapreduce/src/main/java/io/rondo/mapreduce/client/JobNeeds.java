@@ -3,7 +3,7 @@ package io.rondo.mapreduce.client;
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.lifecycle.Debugger;
 import io.rondo.engine.executed.connector.Connectors;
-import io.rondo.engine.planned.loading.Organisations;
+import io.rondo.engine.planned.classloading.Organisations;
 import io.rondo.mapreduce.classes.DirectWrites;
 import io.rondo.mapreduce.classes.ProgramCode;
 import io.rondo.mapreduce.classes.SharedStatics;

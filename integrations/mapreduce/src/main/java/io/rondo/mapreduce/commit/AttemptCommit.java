@@ -25,7 +25,7 @@ public final class AttemptCommit {
     private Notes notes;
     private String ended;
     /** Null unless the job is hidden. */
-    private Place.HiddenAttempt files;
+    private OutputHold.HiddenAttempt files;
     /** The output directory as the job has named it. */
     private String named;
     /** Null until the attempt has finished. */
@@ -63,7 +63,7 @@ public final class AttemptCommit {
         }
         if (plan.isHidden()) {
             named = conf.get(FileOutputFormat.OUTDIR);
-            files = Place.of(plan.destination().orElseThrow(), name, conf).begin(conf, id, plan);
+            files = OutputHold.of(plan.destination().orElseThrow(), name, conf).begin(conf, id, plan);
         }
     }
 

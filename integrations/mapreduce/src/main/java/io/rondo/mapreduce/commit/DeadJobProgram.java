@@ -43,13 +43,15 @@ public final class DeadJobProgram implements Program {
                 // The store of an embedded engine has ended with it.
                 boolean kept = !name.equals(HadoopOutput.WITHOUT_DIRECTORY) && !StoreUri.isInStore(name);
                 return new Ending(
-                        kept ? Optional.of(Place.of(new Path(name), job, JobFileSystems.ofSite())) : Optional.empty());
+                        kept
+                                ? Optional.of(OutputHold.of(new Path(name), job, JobFileSystems.ofSite()))
+                                : Optional.empty());
             }
         });
     }
 
     /** The last two steps of another job than that of the sink. */
-    record Ending(Optional<Place> place) implements Committer {
+    record Ending(Optional<OutputHold> place) implements Committer {
         @Override
         public void reserve() {
             throw new ConnectorRefusal("The job is over.");

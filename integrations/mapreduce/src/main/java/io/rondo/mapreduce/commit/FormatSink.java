@@ -70,7 +70,7 @@ public final class FormatSink<K, V> implements Sink<K, V>, PathConnector, Hadoop
         conf.setUseNewReducer(newApi);
         conf.setOutputKeyClass(stored(keyType));
         conf.setOutputValueClass(stored(valueType));
-        UUID brief = Place.brief(job);
+        UUID brief = OutputHold.brief(job);
         return new StagedJob(
                 Directories.child(
                         destination.getParent(), HiddenNames.beside(destination.getName()) + brief + "-notes"),

@@ -74,7 +74,8 @@ final class FormatSteps implements Committer {
         if (notes.has(Notes.PLAN) || (!prepared.isEmpty() && !files.exists(destination))) {
             steps().publish(prepared);
         } else if (!prepared.isEmpty() && !CommitPlan.isInBucket(destination)) {
-            Place.of(destination, job, staged.conf()).publish(prepared); // missing notes do not show that it was done
+            OutputHold.of(destination, job, staged.conf())
+                    .publish(prepared); // missing notes do not show that it was done
         }
     }
 

@@ -42,7 +42,7 @@ final class Notes {
 
     /** Cleaning has begun, so any other step is late. It names the job, since a recovery cleans dead ones here too. */
     static String ended(String job) {
-        return "ended-" + Place.brief(job);
+        return "ended-" + OutputHold.brief(job);
     }
 
     /** Called on the client. */

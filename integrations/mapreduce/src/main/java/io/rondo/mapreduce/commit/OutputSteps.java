@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Rondo's four steps for a Hadoop job. {@code commitJob} runs before the decision, so that its failure fails the job. A
  * hidden job is then published; any other has shown its output by then, as it does in Hadoop.
  *
- * <p>Each {@link Place} names the evidence for its steps. For the job's own committer there is none but that its method
+ * <p>Each {@link OutputHold} names the evidence for its steps. For the job's own committer there is none but that its method
  * has returned, which a note records.
  */
 final class OutputSteps implements Committer {
@@ -33,7 +33,7 @@ final class OutputSteps implements Committer {
     private final CommitPlan plan;
     private final String job;
     private final Notes notes;
-    private final Optional<Place> place;
+    private final Optional<OutputHold> place;
 
     OutputSteps(StagedJob staged, CommitPlan plan, String job) throws IOException {
         JobConf conf = staged.conf();
@@ -42,7 +42,7 @@ final class OutputSteps implements Committer {
         this.job = job;
         this.notes = new Notes(staged, conf);
         this.place = plan.destination().isPresent()
-                ? Optional.of(Place.of(plan.destination().get(), job, conf))
+                ? Optional.of(OutputHold.of(plan.destination().get(), job, conf))
                 : Optional.empty();
     }
 

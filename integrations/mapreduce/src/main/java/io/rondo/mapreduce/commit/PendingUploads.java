@@ -57,7 +57,7 @@ import org.apache.hadoop.mapreduce.lib.output.FileOutputFormat;
  * NAME/_rondo/JOB/maps/PATH     a copy, for reducers, of what a map has written to NAME/PATH past its committer
  * </pre>
  */
-final class PendingUploads implements Place {
+final class PendingUploads implements OutputHold {
     private static final int REQUESTS_AT_ONCE = 32;
     private static final int BUFFER_BYTES = 1 << 20;
 
@@ -103,7 +103,7 @@ final class PendingUploads implements Place {
     /** Evidence: the reservation has an ETag, its copy is read back, and no other job has one. */
     @Override
     public void claim(JobID id) throws IOException {
-        Optional<String> holder = reservation.take(new String(Place.claimOf(job, id), StandardCharsets.UTF_8));
+        Optional<String> holder = reservation.take(new String(OutputHold.claimOf(job, id), StandardCharsets.UTF_8));
         if (!reservation.isOurs(holder)) {
             throw taken(holder);
         }
@@ -123,7 +123,7 @@ final class PendingUploads implements Place {
     }
 
     private ConnectorRefusal taken(Optional<String> claim) {
-        return Place.taken(destination, claim.map(text -> text.getBytes(StandardCharsets.UTF_8)));
+        return OutputHold.taken(destination, claim.map(text -> text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private void requireHeld() throws IOException {

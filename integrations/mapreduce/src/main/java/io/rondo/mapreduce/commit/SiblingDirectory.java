@@ -44,7 +44,7 @@ import org.apache.hadoop.security.AccessControlException;
  * A late attempt or call can always make the work directory again. It cannot make the parents of {@code ready} and
  * {@code aside}, so their renaming shuts it out.
  */
-final class SiblingDirectory implements Place {
+final class SiblingDirectory implements OutputHold {
     private static final String READY = "ready";
     private static final String ADDING = "adding";
     private static final String ASIDE = "aside";
@@ -86,7 +86,7 @@ final class SiblingDirectory implements Place {
         this.destination = destination;
         this.job = job;
         this.reserved = sibling(HiddenNames.RESERVED);
-        String brief = Place.brief(job).toString();
+        String brief = OutputHold.brief(job).toString();
         this.claim = sibling("claim-" + brief);
         this.work = sibling(brief + "-work");
         this.temporary = new Path(work, FileOutputCommitter.PENDING_DIR_NAME);
@@ -103,10 +103,10 @@ final class SiblingDirectory implements Place {
     /** Evidence: the reservation is read back, and names this job. */
     @Override
     public void claim(JobID id) throws IOException {
-        new Guard(Place.claimOf(job, id)).tryToReserve();
+        new Guard(OutputHold.claimOf(job, id)).tryToReserve();
         Optional<byte[]> holder = files.read(new Path(reserved, OWNER));
-        if (!Place.isClaimOf(job, holder)) {
-            throw Place.taken(destination, holder);
+        if (!OutputHold.isClaimOf(job, holder)) {
+            throw OutputHold.taken(destination, holder);
         }
     }
 
@@ -453,7 +453,7 @@ final class SiblingDirectory implements Place {
 
         @Override
         protected boolean isReservedForJob() throws IOException {
-            return Place.isClaimOf(job, files.read(new Path(reserved, OWNER)));
+            return OutputHold.isClaimOf(job, files.read(new Path(reserved, OWNER)));
         }
 
         @Override

@@ -3,7 +3,7 @@ package io.rondo.mapreduce.task;
 import io.rondo.base.disk.Disk;
 import io.rondo.dfs.hadoop.HdfsPaths;
 import io.rondo.engine.executed.task.WorkerContext;
-import io.rondo.engine.planned.loading.UnloadingClassLoader;
+import io.rondo.engine.planned.classloading.UnloadingClassLoader;
 import io.rondo.mapreduce.job.StagedJob;
 import java.io.Closeable;
 import java.io.DataInputStream;

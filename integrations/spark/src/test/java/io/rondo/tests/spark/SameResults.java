@@ -69,7 +69,7 @@ final class SameResults implements Workflow {
         }
     }
 
-    private static Trial.Verdict aRandomGraphGivesWhatListsGive(Jobs plain, long seed, String habits) throws Exception {
+    private static Trial.Grade aRandomGraphGivesWhatListsGive(Jobs plain, long seed, String habits) throws Exception {
         Path directory = Path.of("seed" + seed).toAbsolutePath();
         return Trial.of(new RandomGraph(seed, Habit.parse(habits)), directory, (arguments, settings, out) -> {
             Jobs jobs = plain;

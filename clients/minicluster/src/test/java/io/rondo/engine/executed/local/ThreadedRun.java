@@ -33,7 +33,7 @@ record ThreadedRun(List<String> lines, Map<String, Long> counters, List<String> 
                         outcome.counters(),
                         run.planned().state().stream()
                                 .filter(verdict -> !verdict.stateless())
-                                .map(StatefulSteps.Verdict::reason)
+                                .map(StatefulSteps.Statefulness::reason)
                                 .toList(),
                         cores.startedThreads());
             });

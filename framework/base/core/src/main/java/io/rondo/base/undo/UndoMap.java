@@ -21,11 +21,11 @@ public class UndoMap<K, V> extends AbstractMap<K, V> {
     private final Object identity = new Object();
 
     /** A key as a variable of the log. */
-    private record Place(Object map, Object key) {
+    private record Variable(Object map, Object key) {
         /** Written out, since the JVM takes milliseconds to link those of a record, and every start needs these. */
         @Override
         public boolean equals(Object other) {
-            return other instanceof Place that && map.equals(that.map) && Objects.equals(key, that.key);
+            return other instanceof Variable that && map.equals(that.map) && Objects.equals(key, that.key);
         }
 
         @Override
@@ -68,7 +68,7 @@ public class UndoMap<K, V> extends AbstractMap<K, V> {
     }
 
     private void keep(K key, V before) {
-        log.addOnce(new Place(identity, key), () -> {
+        log.addOnce(new Variable(identity, key), () -> {
             if (before == null) {
                 map.remove(key);
             } else {

@@ -28,7 +28,7 @@ public final class Trial {
         Found run(List<String> arguments, Map<String, String> settings, Path out) throws Exception;
     }
 
-    public enum Verdict {
+    public enum Grade {
         RIGHT,
         /** Right at the sizes at which its joins are small enough to run. */
         RIGHT_AT_SOME_SIZES,
@@ -39,7 +39,7 @@ public final class Trial {
      * @param directory is made, and deleted unless the program fails
      * @throws AssertionError with the seed, the program and the settings
      */
-    public static Verdict of(RandomGraph graph, Path directory, Runner runner) throws Exception {
+    public static Grade of(RandomGraph graph, Path directory, Runner runner) throws Exception {
         List<String> right = new ArrayList<>();
         List<String> refused = new ArrayList<>();
         for (Scale scale : Scale.values()) {
@@ -72,9 +72,9 @@ public final class Trial {
         }
         Disk.deleteTree(directory);
         if (!refused.isEmpty()) {
-            return Verdict.REFUSED;
+            return Grade.REFUSED;
         }
-        return right.size() == 2 * Scale.values().length ? Verdict.RIGHT : Verdict.RIGHT_AT_SOME_SIZES;
+        return right.size() == 2 * Scale.values().length ? Grade.RIGHT : Grade.RIGHT_AT_SOME_SIZES;
     }
 
     private static Optional<Expected> prepare(RandomGraph graph, Path in, Scale scale) {

@@ -30,7 +30,7 @@ public final class Linearizability<S, O, R> {
     private List<Integer> longest = List.of();
 
     /** The result. {@code explanation} is empty if the history is linearizable. */
-    public record Verdict(Outcome outcome, String explanation) {}
+    public record Result(Outcome outcome, String explanation) {}
 
     /** UNDECIDED means that the search reached its limit of steps. */
     public enum Outcome {
@@ -76,7 +76,7 @@ public final class Linearizability<S, O, R> {
                 .count();
     }
 
-    public static <S, O, R> Verdict check(
+    public static <S, O, R> Result check(
             SequentialModel<S, O, R> model, List<RecordedOperation<O, R>> operations, long mostSteps) {
         return new Linearizability<>(model, operations, mostSteps).search();
     }
@@ -103,18 +103,18 @@ public final class Linearizability<S, O, R> {
         return head;
     }
 
-    private Verdict search() {
+    private Result search() {
         Event head = events();
         S state = model.initial();
         Event at = head.next;
         for (long steps = 0; someAnswerIsLeft(); steps++) {
             if (steps > mostSteps) {
-                return new Verdict(Outcome.UNDECIDED, "Not decided in " + mostSteps + " steps.");
+                return new Result(Outcome.UNDECIDED, "Not decided in " + mostSteps + " steps.");
             }
             // an operation must come before this reply, but none of the possible ones works, so step back
             if (at.answer == null) {
                 if (chosen.isEmpty()) {
-                    return new Verdict(Outcome.NOT_LINEARIZABLE, explanation());
+                    return new Result(Outcome.NOT_LINEARIZABLE, explanation());
                 }
                 Chosen last = chosen.pop();
                 state = last.before;
@@ -137,7 +137,7 @@ public final class Linearizability<S, O, R> {
                 at = at.next;
             }
         }
-        return new Verdict(Outcome.LINEARIZABLE, "");
+        return new Result(Outcome.LINEARIZABLE, "");
     }
 
     /**

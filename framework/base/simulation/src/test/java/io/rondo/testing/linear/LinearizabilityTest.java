@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.testing.linear.Linearizability.Outcome;
-import io.rondo.testing.linear.Linearizability.Verdict;
+import io.rondo.testing.linear.Linearizability.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,16 +47,16 @@ class LinearizabilityTest {
         return this;
     }
 
-    private Verdict verdict() {
+    private Result verdict() {
         return Linearizability.check(new Register(), history, STEPS);
     }
 
     private void assertLinearizable() {
-        assertEquals(new Verdict(Outcome.LINEARIZABLE, ""), verdict());
+        assertEquals(new Result(Outcome.LINEARIZABLE, ""), verdict());
     }
 
     private void assertNotLinearizable() {
-        Verdict verdict = verdict();
+        Result verdict = verdict();
         assertEquals(Outcome.NOT_LINEARIZABLE, verdict.outcome());
         for (RecordedOperation<String, String> each : history) {
             assertTrue(verdict.explanation().contains(each.operation()), verdict::explanation);
@@ -168,7 +168,7 @@ class LinearizabilityTest {
         }
     }
 
-    private Verdict names() {
+    private Result names() {
         return Linearizability.check(new Names(), history, STEPS);
     }
 

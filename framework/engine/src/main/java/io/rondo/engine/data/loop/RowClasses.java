@@ -29,13 +29,13 @@ final class RowClasses {
     }
 
     /** @param place null for ordinary columns */
-    static RowGetter getter(Shape shape, StateRows.Place place) {
+    static RowGetter getter(Shape shape, StateRows.Offsets place) {
         RowClasses classes = of(shape);
         return (RowGetter) Nestmates.instanceOf(classes.getters.computeIfAbsent(
                 Arrays.asList(shape.components(), place), key -> classes.define(shape, RowCode.getter(shape, place))));
     }
 
-    static RowSetter setter(Shape shape, StateRows.Place place) {
+    static RowSetter setter(Shape shape, StateRows.Offsets place) {
         RowClasses classes = of(shape);
         return (RowSetter) Nestmates.instanceOf(classes.setters.computeIfAbsent(
                 Arrays.asList(shape.components(), place), key -> classes.define(shape, RowCode.setter(shape, place))));

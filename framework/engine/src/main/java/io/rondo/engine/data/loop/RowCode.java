@@ -56,14 +56,14 @@ final class RowCode {
     private final Shape shape;
 
     /** Null for ordinary columns. */
-    private final StateRows.Place place;
+    private final StateRows.Offsets place;
 
     private final String name;
     private final String parent;
     private final ClassWriter type = new ClassWriter(ClassWriter.COMPUTE_FRAMES);
     private MethodVisitor code;
 
-    private RowCode(Shape shape, StateRows.Place place, Class<?> parent) {
+    private RowCode(Shape shape, StateRows.Offsets place, Class<?> parent) {
         this.place = place;
         this.shape = shape;
         this.parent = Type.getInternalName(parent);
@@ -84,7 +84,7 @@ final class RowCode {
                 || Compact.of(shape.type()) != null;
     }
 
-    static byte[] getter(Shape shape, StateRows.Place place) {
+    static byte[] getter(Shape shape, StateRows.Offsets place) {
         RowCode getter = new RowCode(shape, place, RowGetter.class);
         getter.writeBind("bind", true);
         getter.writeIsNull();
@@ -92,7 +92,7 @@ final class RowCode {
         return getter.type.toByteArray();
     }
 
-    static byte[] setter(Shape shape, StateRows.Place place) {
+    static byte[] setter(Shape shape, StateRows.Offsets place) {
         RowCode setter = new RowCode(shape, place, RowSetter.class);
         setter.writeBind("bindArrays", false);
         setter.writeSet();

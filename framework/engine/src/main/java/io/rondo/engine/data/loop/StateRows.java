@@ -10,15 +10,15 @@ import java.util.stream.IntStream;
  * one place in memory, where columns would have one for each component. For one thread.
  *
  * <p>The getters and setters that it gives are bound to columns that all have its array. They take the place of a
- * component from their shape's {@link Place}.
+ * component from their shape's {@link Offsets}.
  */
 public final class StateRows {
     /** A state's primitives lie from {@code group * stride + first} on, in the order of their components. */
-    record Place(int stride, int first) {
+    record Offsets(int stride, int first) {
         /** Written out, since the JVM takes milliseconds to link that of a record. */
         @Override
         public boolean equals(Object other) {
-            return other instanceof Place that && stride == that.stride && first == that.first;
+            return other instanceof Offsets that && stride == that.stride && first == that.first;
         }
 
         @Override
@@ -56,7 +56,7 @@ public final class StateRows {
 
     /** Gives the next state its place. */
     public State add(Shape shape) {
-        State state = new State(shape, primitivesOf(shape) == 0 ? null : new Place(stride, assigned));
+        State state = new State(shape, primitivesOf(shape) == 0 ? null : new Offsets(stride, assigned));
         assigned += primitivesOf(shape);
         return state;
     }
@@ -106,11 +106,11 @@ public final class StateRows {
         private final Shape shape;
 
         /** Null if it has no primitives here. */
-        private final Place place;
+        private final Offsets place;
 
         private final Column[] columns;
 
-        private State(Shape shape, Place place) {
+        private State(Shape shape, Offsets place) {
             this.shape = shape;
             this.place = place;
             this.columns = shape.allocate(0);

@@ -14,7 +14,7 @@ import io.rondo.engine.executed.io.SplitReader;
 import io.rondo.engine.executed.operator.BatchSource;
 import io.rondo.engine.executed.operator.SourceOperator;
 import io.rondo.engine.executed.resources.AttemptTimer;
-import io.rondo.engine.planned.usage.FilterRanges;
+import io.rondo.engine.planned.analysis.FilterRanges;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.InputPlan;

@@ -5,7 +5,7 @@ import io.rondo.api.io.InputFile;
 import io.rondo.api.io.RecordReader;
 import io.rondo.engine.data.batch.BatchReader;
 import io.rondo.engine.data.batch.Ranges;
-import io.rondo.engine.planned.usage.FilterRanges;
+import io.rondo.engine.planned.analysis.FilterRanges;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;

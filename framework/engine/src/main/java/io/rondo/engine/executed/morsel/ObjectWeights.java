@@ -1,7 +1,7 @@
 package io.rondo.engine.executed.morsel;
 
 import io.rondo.engine.data.codec.ImmutableTypes;
-import io.rondo.engine.planned.usage.code.KnownClasses;
+import io.rondo.engine.planned.analysis.code.KnownClasses;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

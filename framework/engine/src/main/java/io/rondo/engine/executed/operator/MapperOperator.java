@@ -17,7 +17,7 @@ class MapperOperator extends ObjectOperator {
     private final Emitter<Object, Object> out;
 
     /** Null unless a pipeline begins here. */
-    private LentLine line;
+    private ParallelPipeline parallel;
 
     MapperOperator(OperatorContext context, Mapper<Object, Object, Object, Object> mapper, Action.Code code) {
         this.context = context;
@@ -70,15 +70,15 @@ class MapperOperator extends ObjectOperator {
     public void open() throws Exception {
         long began = System.nanoTime();
         mapper.setup(context.host().context());
-        line = context.beginLine((key, value) -> mapper.map(key, value, out), System.nanoTime() - began);
+        parallel = context.beginPipeline((key, value) -> mapper.map(key, value, out), System.nanoTime() - began);
     }
 
     @Override
     public final void emit(Object key, Object value) {
         rows++;
         try {
-            if (line != null && line.morsels().isLending()) {
-                line.morsels().add(key, value, line.plan().inputMayChange());
+            if (parallel != null && parallel.morsels().isLending()) {
+                parallel.morsels().add(key, value, parallel.plan().inputMayChange());
             } else {
                 mapper.map(key, value, out);
             }
@@ -93,7 +93,7 @@ class MapperOperator extends ObjectOperator {
         BatchOperator loop = loops.through(mapper, layout, out);
         BatchOperator singly = context.pipeline().isPresent() ? loops.into(layout, this) : null;
         return batch -> {
-            if (line != null && line.morsels().mayLend()) {
+            if (parallel != null && parallel.morsels().mayLend()) {
                 singly.accept(batch);
             } else {
                 rows += batch.count();

@@ -14,8 +14,8 @@ import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.RowSetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.operator.PassingColumns.Computation;
+import io.rondo.engine.planned.analysis.NeededComponents;
 import io.rondo.engine.planned.physical.Layout;
-import io.rondo.engine.planned.usage.NeededComponents;
 import java.util.List;
 
 /**

@@ -36,8 +36,8 @@ public final class OperatorContext implements Closeable {
     /** Null unless the node's mapper or reducer needs one. */
     private StrictEmitter<Object, Object> guard;
 
-    /** Null unless a line of operators on single records begins here, which may run on lent cores. */
-    private LentLine line;
+    /** Null unless a pipeline of operators on single records begins here, which may run on lent cores. */
+    private ParallelPipeline parallel;
 
     /**
      * What the operators of one attempt share.
@@ -72,8 +72,8 @@ public final class OperatorContext implements Closeable {
 
     /** Lets the operator pass on its last rows. From then on, records that user code gives it or emits for it are refused. */
     public void finish() throws Exception {
-        if (line != null) {
-            line.finish();
+        if (parallel != null) {
+            parallel.finish();
         }
         operator.finish();
         host().dropForeignInterrupt();
@@ -87,15 +87,15 @@ public final class OperatorContext implements Closeable {
 
     /** Waits for the rows that the operator has given to lent cores, and passes their results on. */
     public void drain() throws Exception {
-        if (line != null) {
-            line.morsels().drain();
+        if (parallel != null) {
+            parallel.morsels().drain();
         }
     }
 
     @Override
     public void close() throws IOException {
-        if (line != null) {
-            line.close();
+        if (parallel != null) {
+            parallel.close();
         }
         operator.close();
     }
@@ -138,9 +138,11 @@ public final class OperatorContext implements Closeable {
     }
 
     /** Called when the operator is open. Returns null unless it has a {@link #pipeline}, whose end this object then sees to. */
-    LentLine beginLine(Morsels.Steps own, long setupNanos) {
-        line = pipeline().map(plan -> new LentLine(this, plan, own, setupNanos)).orElse(null);
-        return line;
+    ParallelPipeline beginPipeline(Morsels.Steps own, long setupNanos) {
+        parallel = pipeline()
+                .map(plan -> new ParallelPipeline(this, plan, own, setupNanos))
+                .orElse(null);
+        return parallel;
     }
 
     /** The first operator that takes the node's rows. */

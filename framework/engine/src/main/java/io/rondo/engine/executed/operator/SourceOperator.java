@@ -23,7 +23,7 @@ public final class SourceOperator extends ObjectOperator {
     private final Reducer<Object, Object, Object, Object> reducer;
 
     /** Null unless a pipeline begins with the reducer. */
-    private LentLine line;
+    private ParallelPipeline parallel;
 
     SourceOperator(OperatorContext context, Optional<Supplier<Reducer<Object, Object, Object, Object>>> reducer) {
         this.context = context;
@@ -52,7 +52,7 @@ public final class SourceOperator extends ObjectOperator {
             reducer.setup(context.host().context());
             if (context.pipeline().isPresent()) {
                 GroupMapper own = new GroupMapper(reducer, context.shuffle().format(context.plan()));
-                line = context.beginLine((key, group) -> own.map(key, group, out), System.nanoTime() - began);
+                parallel = context.beginPipeline((key, group) -> own.map(key, group, out), System.nanoTime() - began);
             }
         }
     }
@@ -63,18 +63,18 @@ public final class SourceOperator extends ObjectOperator {
 
     /** Takes the present group of a partition, and perhaps the next ones, for a lent core. Returns false if the caller must give it to {@link #receive}. */
     public boolean lend(Received partition) throws Exception {
-        if (line == null || !line.morsels().isLending()) {
+        if (parallel == null || !parallel.morsels().isLending()) {
             return false;
         }
-        Morsels morsels = line.morsels();
-        if (line.plan().takesRanges()) {
+        Morsels morsels = parallel.morsels();
+        if (parallel.plan().takesRanges()) {
             KeyRange range = ((ReduceInput<?, ?>) partition).detachRange(morsels.wantedRecords(), morsels.maxBytes());
             rows += range.groups();
             morsels.add(range);
         } else {
             rows++;
             DetachedGroup group = ((ReduceInput<?, ?>) partition)
-                    .detach(morsels.maxBytes(), line.plan().decodes());
+                    .detach(morsels.maxBytes(), parallel.plan().decodes());
             morsels.add(partition.key(), group, 1L + group.size(), group.bytes());
         }
         return true;

@@ -6,7 +6,7 @@ import io.rondo.api.io.JointSink;
 import io.rondo.api.io.Origin;
 import io.rondo.api.io.Sink;
 import io.rondo.base.fault.FaultPoint;
-import io.rondo.engine.planned.load.Evidence;
+import io.rondo.engine.planned.runs.Evidence;
 import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.OutputPlan;

@@ -1,7 +1,7 @@
 package io.rondo.engine.planned.io;
 
 import io.rondo.api.io.Destination;
-import io.rondo.engine.planned.load.Evidence.Fate;
+import io.rondo.engine.planned.runs.Evidence.Fate;
 import java.util.List;
 import java.util.Optional;
 

@@ -15,18 +15,22 @@ import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.analysis.ClockReads;
+import io.rondo.engine.planned.analysis.CopiedConstants;
+import io.rondo.engine.planned.analysis.PlanEffects;
+import io.rondo.engine.planned.analysis.TaskCode;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.Participant;
 import io.rondo.engine.planned.io.PathConnector;
 import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.engine.planned.job.Increments.Purpose;
-import io.rondo.engine.planned.load.Evidence;
-import io.rondo.engine.planned.load.Verdict;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.planned.position.Move;
 import io.rondo.engine.planned.position.PositionPiece;
+import io.rondo.engine.planned.runs.Evidence;
+import io.rondo.engine.planned.runs.LoadDecision;
 import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.engine.planned.stage.JobLimits;
 import io.rondo.engine.planned.stage.JobSizes;
@@ -34,10 +38,6 @@ import io.rondo.engine.planned.stage.Layouts;
 import io.rondo.engine.planned.stage.ObjectStep;
 import io.rondo.engine.planned.stage.ObjectSteps;
 import io.rondo.engine.planned.stage.PhysicalPlanner;
-import io.rondo.engine.planned.usage.ClockReads;
-import io.rondo.engine.planned.usage.CopiedConstants;
-import io.rondo.engine.planned.usage.PlanEffects;
-import io.rondo.engine.planned.usage.TaskCode;
 import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.Plans;
@@ -118,7 +118,7 @@ public final class JobPlanner {
             Map<String, String> settings,
             List<PositionPiece> positions,
             List<ReplacedInput> replacedInputs,
-            List<StatefulSteps.Verdict> state,
+            List<StatefulSteps.Statefulness> state,
             TaskCode code) {
         public JobPlan plan() {
             return graph.plan();
@@ -166,7 +166,7 @@ public final class JobPlanner {
         boolean recovered = defined(plan, request, increments.uris(), ids.uris(), listener);
         Evidence evidence = Evidence.of(plan.runId(), incremental);
         evidence = readsAll ? evidence : ids.ask(evidence, request.settings());
-        requireUncommitted(plan, Verdict.of(evidence));
+        requireUncommitted(plan, LoadDecision.of(evidence));
         if (request.settings().containsKey(JobPlan.TAKEN)) {
             throw RondoException.user("output-exists", request.settings().get(JobPlan.TAKEN));
         }
@@ -174,11 +174,11 @@ public final class JobPlanner {
                 plan.inputs().stream().flatMap(input -> uris(input).stream()).toList();
         List<ReplacedInput> replaced = replacedInputs(plan, request.mode(), inputs); // before any listing
         increments.find(splitter, Purpose.RUN); // only now, since a recovery may have moved a position
-        Verdict verdict = Verdict.of(evidence.withPosition(increments.evidence()));
-        if (verdict.isDoneOrThrow()) {
+        LoadDecision decision = LoadDecision.of(evidence.withPosition(increments.evidence()));
+        if (decision.isDoneOrThrow()) {
             checkWarnings.run();
             listener.nothingNew();
-            throw new NothingNew(plan.name(), verdict.reason(), increments.overdueMoves());
+            throw new NothingNew(plan.name(), decision.reason(), increments.overdueMoves());
         }
         if (request.settings().containsKey(JobPlan.ONLY_RECOVERS)) {
             listener.nothingNew();
@@ -213,15 +213,15 @@ public final class JobPlanner {
     }
 
     /** Throws unless the targets let the job run. Nothing checks the warning of a skipped run, so it fails none. */
-    private static void requireUncommitted(JobPlan plan, Verdict verdict) {
-        if (verdict.isDoneOrThrow()) {
-            if (verdict.doubtful()) {
-                Warnings.give(verdict.reason());
+    private static void requireUncommitted(JobPlan plan, LoadDecision decision) {
+        if (decision.isDoneOrThrow()) {
+            if (decision.doubtful()) {
+                Warnings.give(decision.reason());
             }
             throw NothingNew.committed(
-                    plan.name(), verdict.doubtful() ? "The job does not run again." : verdict.reason());
-        } else if (!verdict.reason().isEmpty()) {
-            Warnings.notice(verdict.reason());
+                    plan.name(), decision.doubtful() ? "The job does not run again." : decision.reason());
+        } else if (!decision.reason().isEmpty()) {
+            Warnings.notice(decision.reason());
         }
     }
 
@@ -292,7 +292,7 @@ public final class JobPlanner {
 
     /** @param news of each incremental input */
     public record Explained(
-            StageGraph graph, List<InputSplit> splits, List<News> news, List<StatefulSteps.Verdict> state) {}
+            StageGraph graph, List<InputSplit> splits, List<News> news, List<StatefulSteps.Statefulness> state) {}
 
     /** The stages that {@link #plan} would make, and what is new. It looks at no output, and recovers no run. */
     public Explained explain(JobRequest request) {
@@ -307,7 +307,7 @@ public final class JobPlanner {
                         .graph(),
                 splits,
                 increments.news(),
-                stateful.verdicts());
+                stateful.statefulness());
     }
 
     /** The local runner keeps its results in memory, so it reads everything and leaves its positions alone. */
@@ -373,7 +373,7 @@ public final class JobPlanner {
                 settings(plan, request.settings()),
                 positions,
                 replaced,
-                stateful.verdicts(),
+                stateful.statefulness(),
                 new TaskCode(request.program().program(), effects));
         checkSize(job);
         return job;

@@ -3,7 +3,7 @@ package io.rondo.engine.planned.job;
 import io.rondo.api.Program;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.integration.Integrations;
-import io.rondo.engine.planned.loading.UnloadingClassLoader;
+import io.rondo.engine.planned.classloading.UnloadingClassLoader;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.net.MalformedURLException;

@@ -1,6 +1,7 @@
 package io.rondo.engine.planned.job;
 
 import io.rondo.api.io.FileSlice;
+import io.rondo.engine.planned.analysis.ExactFolds;
 import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.PlanNode;
 import io.rondo.engine.planned.physical.Shuffle;
@@ -8,7 +9,6 @@ import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.planned.stage.Layouts;
 import io.rondo.engine.planned.stage.ObjectStep;
-import io.rondo.engine.planned.usage.ExactFolds;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;

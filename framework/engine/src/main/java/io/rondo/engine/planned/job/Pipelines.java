@@ -1,14 +1,14 @@
 package io.rondo.engine.planned.job;
 
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.planned.analysis.Effects.Effect;
+import io.rondo.engine.planned.analysis.PlainData;
+import io.rondo.engine.planned.analysis.PlanEffects;
+import io.rondo.engine.planned.analysis.code.KnownClasses;
 import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.Pipeline;
 import io.rondo.engine.planned.physical.PlanNode;
 import io.rondo.engine.planned.physical.StageGraph;
-import io.rondo.engine.planned.usage.Effects.Effect;
-import io.rondo.engine.planned.usage.PlainData;
-import io.rondo.engine.planned.usage.PlanEffects;
-import io.rondo.engine.planned.usage.code.KnownClasses;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /**
  * Finds the {@linkplain Pipeline pipelines} of a physical plan, and says why the user's other steps run on one thread.
  *
- * <p>A loop finishes each batch before it passes that on, so it only needs a stateless function that leaves named outputs alone. A line of operators on
+ * <p>A loop finishes each batch before it passes that on, so it only needs a stateless function that leaves named outputs alone. A chain of operators on
  * single records passes its results on later, while the operators before and beside it go ahead. So nothing after
  * the line may be able to see those operators.
  */
@@ -41,7 +41,7 @@ final class Pipelines {
     private final PlanEffects effects;
 
     /** The verdict on each step that may keep state, by its id. */
-    private final Map<Integer, StatefulSteps.Verdict> state = new HashMap<>();
+    private final Map<Integer, StatefulSteps.Statefulness> state = new HashMap<>();
 
     /** The nodes of each kind of task. */
     private final List<BitSet> tasks = new ArrayList<>();
@@ -54,7 +54,7 @@ final class Pipelines {
         this.graph = graph;
         this.nodes = graph.physical().nodes();
         this.effects = stateful.effects();
-        for (StatefulSteps.Verdict verdict : stateful.verdicts()) {
+        for (StatefulSteps.Statefulness verdict : stateful.statefulness()) {
             if (!verdict.stateless()) {
                 state.put(verdict.step().id(), verdict);
             }

@@ -1,8 +1,8 @@
 package io.rondo.engine.planned.job;
 
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.analysis.PlanEffects;
 import io.rondo.engine.planned.stage.JobSizes;
-import io.rondo.engine.planned.usage.PlanEffects;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.JobPlan;
 import java.util.List;

@@ -9,9 +9,9 @@ import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.io.IdClaims;
 import io.rondo.engine.planned.io.Participant;
 import io.rondo.engine.planned.job.InputFiles.Found;
-import io.rondo.engine.planned.load.Evidence;
-import io.rondo.engine.planned.load.Verdict;
 import io.rondo.engine.planned.position.PositionPiece;
+import io.rondo.engine.planned.runs.Evidence;
+import io.rondo.engine.planned.runs.LoadDecision;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.reject.RejectLines;
@@ -95,7 +95,7 @@ public final class RunIds {
                 .text(SettingKey.REUSED_ID)
                 .toUpperCase(Locale.ROOT));
         Evidence found = known.withTargets(targets, compares ? presentInput(reuse) : "", reuse);
-        return Verdict.of(found).action() == Verdict.Action.REFUSE
+        return LoadDecision.of(found).action() == LoadDecision.Action.REFUSE
                 ? found.withTargets(
                         look(), comparesFiles ? presentInput(reuse) : "", reuse) // another try may just have committed
                 : found;

@@ -1,7 +1,7 @@
 package io.rondo.engine.planned.job;
 
 import io.rondo.base.lifecycle.Closer;
-import io.rondo.engine.planned.loading.ConstantPool;
+import io.rondo.engine.planned.classloading.ConstantPool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.rondo.engine.planned.job;
 
 import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.JsonObject;
-import io.rondo.engine.planned.job.StatefulSteps.Verdict;
+import io.rondo.engine.planned.job.StatefulSteps.Statefulness;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Which steps are stateless and why, for {@code bin/submit --explain} and the test kit. */
-public record StateReport(List<Verdict> verdicts) {
+public record StateReport(List<Statefulness> verdicts) {
     /** One call of the program may make several steps. It is stateless if all of them are. */
-    public static StateReport of(List<Verdict> ofSteps) {
-        Map<String, Verdict> byCall = new LinkedHashMap<>();
-        for (Verdict verdict : ofSteps) {
+    public static StateReport of(List<Statefulness> ofSteps) {
+        Map<String, Statefulness> byCall = new LinkedHashMap<>();
+        for (Statefulness verdict : ofSteps) {
             byCall.merge(verdict.step().shown(), verdict, (first, next) -> first.stateless() ? next : first);
         }
         return new StateReport(List.copyOf(byCall.values()));
@@ -23,8 +23,8 @@ public record StateReport(List<Verdict> verdicts) {
     /** Each line follows a line break. */
     public String text() {
         Map<String, List<String>> statelessByReason = new LinkedHashMap<>();
-        List<Verdict> stateful = new ArrayList<>();
-        for (Verdict verdict : verdicts) {
+        List<Statefulness> stateful = new ArrayList<>();
+        for (Statefulness verdict : verdicts) {
             if (verdict.stateless()) {
                 statelessByReason
                         .computeIfAbsent(verdict.reason(), reason -> new ArrayList<>())
@@ -46,9 +46,9 @@ public record StateReport(List<Verdict> verdicts) {
                 .collect(Collectors.joining());
     }
 
-    private static String advice(List<Verdict> stateful) {
+    private static String advice(List<Statefulness> stateful) {
         List<String> declarable = stateful.stream()
-                .filter(Verdict::declarable)
+                .filter(Statefulness::declarable)
                 .map(verdict -> verdict.step().shown())
                 .toList();
         if (declarable.isEmpty()) {

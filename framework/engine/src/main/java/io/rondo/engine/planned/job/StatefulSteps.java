@@ -6,13 +6,13 @@ import io.rondo.api.Partitioner;
 import io.rondo.api.Reducer;
 import io.rondo.api.TaskContext;
 import io.rondo.base.log.Warnings;
+import io.rondo.engine.planned.analysis.Effects;
+import io.rondo.engine.planned.analysis.Effects.Effect;
+import io.rondo.engine.planned.analysis.PlanEffects;
+import io.rondo.engine.planned.analysis.code.KnownClasses;
+import io.rondo.engine.planned.analysis.code.Members;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.ObjectStep;
-import io.rondo.engine.planned.usage.Effects;
-import io.rondo.engine.planned.usage.Effects.Effect;
-import io.rondo.engine.planned.usage.PlanEffects;
-import io.rondo.engine.planned.usage.code.KnownClasses;
-import io.rondo.engine.planned.usage.code.Members;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
@@ -46,11 +46,11 @@ public final class StatefulSteps {
      * @param reason for people, as a clause
      * @param declarable whether {@code stateless()} after the step would make it stateless
      */
-    public record Verdict(Step step, boolean stateless, String reason, boolean declarable) {}
+    public record Statefulness(Step step, boolean stateless, String reason, boolean declarable) {}
 
     private final JobPlan plan;
     private final PlanEffects effects;
-    private final List<Verdict> verdicts = new ArrayList<>();
+    private final List<Statefulness> statefulness = new ArrayList<>();
     private final BitSet fixedSteps = new BitSet();
     private final BitSet fixedInputs = new BitSet();
 
@@ -66,12 +66,12 @@ public final class StatefulSteps {
             if (state.isPresent()) {
                 boolean declarable = step.state() == StateScope.UNDECLARED
                         && seenToChange(step).isEmpty();
-                verdicts.add(new Verdict(step, false, state.get(), declarable));
+                statefulness.add(new Statefulness(step, false, state.get(), declarable));
                 fixedSteps.or(plan.leadingTo(step.id()));
             } else if (step.state() == StateScope.STATELESS) {
-                verdicts.add(new Verdict(step, true, "the program declares it", false));
+                statefulness.add(new Statefulness(step, true, "the program declares it", false));
             } else if (effects.of(step).callsUser()) {
-                verdicts.add(new Verdict(step, true, "the code keeps nothing", false));
+                statefulness.add(new Statefulness(step, true, "the code keeps nothing", false));
             }
         }
         for (Step step : needed) {
@@ -90,8 +90,8 @@ public final class StatefulSteps {
     }
 
     /** In the order of the steps. */
-    List<Verdict> verdicts() {
-        return List.copyOf(verdicts);
+    List<Statefulness> statefulness() {
+        return List.copyOf(statefulness);
     }
 
     boolean fixesTasksOf(Step step) {
@@ -205,7 +205,7 @@ public final class StatefulSteps {
 
     /** Gives a notice for each call whose {@code stateless()} does not hold. */
     void noteOverruledDeclarations() {
-        verdicts.stream()
+        statefulness.stream()
                 .filter(verdict -> !verdict.stateless() && verdict.step().state() == StateScope.STATELESS)
                 .map(
                         verdict -> verdict.step().shown() + " is declared stateless, but " + verdict.reason()
@@ -217,7 +217,7 @@ public final class StatefulSteps {
 
     /** Gives a notice for each mapper or reducer with state whose tasks would be more or fewer on another machine. */
     void noteReducersThatFollowSlots(List<List<InputSplit>> splits, ReducerCount reducers, JobSizes sizes) {
-        for (Verdict verdict : verdicts) {
+        for (Statefulness verdict : statefulness) {
             Step step = verdict.step();
             if (verdict.stateless()
                     || step.state() != StateScope.UNDECLARED

@@ -1,6 +1,6 @@
 package io.rondo.engine.planned.legacy;
 
-import io.rondo.engine.planned.loading.UnloadingClassLoader;
+import io.rondo.engine.planned.classloading.UnloadingClassLoader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.rondo.engine.planned.legacy;
 
-import io.rondo.engine.planned.loading.ConstantPool;
+import io.rondo.engine.planned.classloading.ConstantPool;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.rondo.engine.planned.physical;
 import java.util.List;
 
 /**
- * Stateless operators that may run on lent cores: a line of operators on single records, or one loop over batches.
+ * Stateless operators that may run on lent cores: a chain of operators on single records, or one loop over batches.
  *
  * @param nodes in the order in which they get a record
  * @param inputMayChange whether the operator before them may use a record's objects again

@@ -1,7 +1,7 @@
 package io.rondo.engine.planned.stage;
 
 import io.rondo.engine.data.bytecode.PlainRecords;
-import io.rondo.engine.planned.usage.NeededComponents;
+import io.rondo.engine.planned.analysis.NeededComponents;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;

@@ -2,11 +2,11 @@ package io.rondo.engine.planned.stage;
 
 import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.planned.analysis.NeededComponents;
 import io.rondo.engine.planned.physical.Fold;
 import io.rondo.engine.planned.physical.JoinLayout;
 import io.rondo.engine.planned.physical.Layout;
 import io.rondo.engine.planned.physical.RowColumns;
-import io.rondo.engine.planned.usage.NeededComponents;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;

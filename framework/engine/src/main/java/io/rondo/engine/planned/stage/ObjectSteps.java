@@ -1,8 +1,8 @@
 package io.rondo.engine.planned.stage;
 
-import io.rondo.engine.planned.usage.Effects;
-import io.rondo.engine.planned.usage.Effects.Effect;
-import io.rondo.engine.planned.usage.PlanEffects;
+import io.rondo.engine.planned.analysis.Effects;
+import io.rondo.engine.planned.analysis.Effects.Effect;
+import io.rondo.engine.planned.analysis.PlanEffects;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;

@@ -1,7 +1,7 @@
 package io.rondo.engine.recorded.reject;
 
 /**
- * The values of the shuffle of rejects are lists of these: a reject, or at a {@link Place#isEnd} what has been read.
+ * The values of the shuffle of rejects are lists of these: a reject, or at a {@link RowLocation#isEnd} what has been read.
  *
  * @param line a reject's line within its slice, or 0 for a whole file; at an end, the lines of the slice
  * @param rows at an end, the rows or records that count for a share

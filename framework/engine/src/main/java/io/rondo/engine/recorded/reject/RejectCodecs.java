@@ -18,7 +18,7 @@ public final class RejectCodecs {
     private RejectCodecs() {}
 
     public static Codec<Object> places() {
-        Places places = new Places();
+        RowLocations places = new RowLocations();
         return new FunctionCodec<>("place of a reject", true, places::write, places::read);
     }
 
@@ -27,16 +27,16 @@ public final class RejectCodecs {
     }
 
     /** The file's name, a zero, and the numbers. None is negative, so their big-endian bytes sort as they do. */
-    private static final class Places {
+    private static final class RowLocations {
         private static final int NUMBERS = 2 * Long.BYTES + Integer.BYTES;
 
         /** The last file, and its bytes up to the zero. */
-        private String file = Place.NO_FILE;
+        private String file = RowLocation.NO_FILE;
 
         private byte[] name = {0};
 
         void write(Object value, ByteOutput out) {
-            Place place = (Place) value;
+            RowLocation place = (RowLocation) value;
             if (!place.file().equals(file)) {
                 remember(place.file());
             }
@@ -63,7 +63,7 @@ public final class RejectCodecs {
             }
             in.position = in.limit;
             ByteBuffer numbers = ByteBuffer.wrap(in.bytes, numbersAt, NUMBERS);
-            return new Place(file, numbers.getLong(), numbers.getLong(), numbers.getInt());
+            return new RowLocation(file, numbers.getLong(), numbers.getLong(), numbers.getInt());
         }
     }
 

@@ -20,7 +20,7 @@ public final class RejectTally implements Mapper<Object, Object, Object, Object>
         Reject first;
 
         /** The last end of a slice, and the lines of its file up to there. */
-        Place end;
+        RowLocation end;
 
         long lines;
 
@@ -28,7 +28,7 @@ public final class RejectTally implements Mapper<Object, Object, Object, Object>
             return rejects > 0 && rejects == rows;
         }
 
-        long linesBefore(Place place) {
+        long linesBefore(RowLocation place) {
             return end != null && end.file().equals(place.file()) ? lines : 0;
         }
     }
@@ -38,7 +38,7 @@ public final class RejectTally implements Mapper<Object, Object, Object, Object>
     private final Map<Integer, Source> sources = new TreeMap<>();
     private long count;
     private Reject first;
-    private Place last;
+    private RowLocation last;
 
     /** @param needsGood whether it fails if all rows of an input are bad */
     public RejectTally(RejectLimit limit, boolean needsGood) {
@@ -48,14 +48,14 @@ public final class RejectTally implements Mapper<Object, Object, Object, Object>
 
     @Override
     public void map(Object key, Object value, Emitter<Object, Object> out) {
-        Place place = (Place) key;
+        RowLocation place = (RowLocation) key;
         Source source = sources.computeIfAbsent(place.tap(), tap -> new Source());
         for (Object entry : (List<?>) value) {
             add(place, source, (Entry) entry, out);
         }
     }
 
-    private void add(Place place, Source source, Entry entry, Emitter<Object, Object> out) {
+    private void add(RowLocation place, Source source, Entry entry, Emitter<Object, Object> out) {
         if (place.isEnd()) {
             source.rows += entry.rows();
             if (!place.equals(source.end)) { // an input may name a file twice

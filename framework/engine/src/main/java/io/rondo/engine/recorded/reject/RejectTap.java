@@ -21,7 +21,7 @@ public final class RejectTap {
     private final RejectLimit limit;
     private final boolean inBlocks;
     private List<Entry> block = new ArrayList<>();
-    private Place blockStart;
+    private RowLocation blockStart;
     private int blockChars;
     private Emitter<Object, Object> out;
     private long rejects;
@@ -51,7 +51,7 @@ public final class RejectTap {
             return;
         }
         if (block.isEmpty()) {
-            blockStart = new Place(file, slice, position, number);
+            blockStart = new RowLocation(file, slice, position, number);
         }
         if (++rejects - HOPELESS > limit.count()) {
             throw TooManyRejects.inOneTask(
@@ -68,7 +68,7 @@ public final class RejectTap {
 
     /** Adds a record that does not come straight from a file. */
     void add(String text, String column, String reason) {
-        add(Place.NO_FILE, 0, 0, new Entry(0, 0, text, column, reason));
+        add(RowLocation.NO_FILE, 0, 0, new Entry(0, 0, text, column, reason));
     }
 
     private void endBlock() {
@@ -82,7 +82,7 @@ public final class RejectTap {
     void end(String file, long slice, long lines, long rows) {
         if (out != null) {
             endBlock();
-            out.emit(new Place(file, slice, Place.END, number), List.of(Entry.ofEnd(lines, rows)));
+            out.emit(new RowLocation(file, slice, RowLocation.END, number), List.of(Entry.ofEnd(lines, rows)));
         }
     }
 }

@@ -103,6 +103,6 @@ public final class RejectingMapper implements Mapper<Object, Object, Object, Obj
 
     @Override
     public void cleanup(Emitter<Object, Object> out) {
-        tap.end(Place.NO_FILE, 0, 0, records);
+        tap.end(RowLocation.NO_FILE, 0, 0, records);
     }
 }

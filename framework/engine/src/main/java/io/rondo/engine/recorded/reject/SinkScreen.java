@@ -42,6 +42,6 @@ public final class SinkScreen implements Mapper<Object, Object, Object, Object> 
         if (judge != null) {
             judge.withdrawRefused(this::reject);
         }
-        tap.end(Place.NO_FILE, 0, 0, records);
+        tap.end(RowLocation.NO_FILE, 0, 0, records);
     }
 }

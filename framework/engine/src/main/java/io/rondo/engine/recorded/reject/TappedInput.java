@@ -82,7 +82,7 @@ public final class TappedInput {
 
             @Override
             public void end(long all) {
-                ofReader.end(Place.NO_FILE, 0, 0, all);
+                ofReader.end(RowLocation.NO_FILE, 0, 0, all);
             }
         });
     }

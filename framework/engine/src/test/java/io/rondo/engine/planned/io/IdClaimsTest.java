@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.rondo.base.error.RondoException;
-import io.rondo.engine.planned.load.Evidence.Commit;
-import io.rondo.engine.planned.load.Evidence.Fate;
+import io.rondo.engine.planned.runs.Evidence.Commit;
+import io.rondo.engine.planned.runs.Evidence.Fate;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.rondo.formats.avro;
 
-import io.rondo.engine.planned.loading.UnloadingClassLoader;
+import io.rondo.engine.planned.classloading.UnloadingClassLoader;
 import java.util.Collection;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -5,7 +5,7 @@ import java.io.InputStream;
 
 /** A text with {@link #SEPARATOR} for each delimiter of several bytes that is not within quotes. */
 final class LongDelimiters extends RewrittenText {
-    private enum Place {
+    private enum State {
         FIELD_START,
         BARE,
         QUOTED,
@@ -15,7 +15,7 @@ final class LongDelimiters extends RewrittenText {
 
     private final byte[] delimiter;
     private final CsvSyntax syntax;
-    private Place place = Place.FIELD_START;
+    private State place = State.FIELD_START;
     private boolean escaped;
 
     LongDelimiters(InputStream in, byte[] delimiter, CsvSyntax syntax) {
@@ -27,28 +27,28 @@ final class LongDelimiters extends RewrittenText {
     @Override
     public int read() throws IOException {
         passByteOrderMark();
-        if (place != Place.QUOTED && !escaped && isAtDelimiter()) {
+        if (place != State.QUOTED && !escaped && isAtDelimiter()) {
             pass(delimiter.length);
-            place = Place.FIELD_START;
+            place = State.FIELD_START;
             return SEPARATOR;
         }
         int next = peek(0);
         if (next >= 0) {
             pass(1);
             place = escaped ? place : after(next);
-            escaped = !escaped && next == '\\' && (place == Place.QUOTED ? syntax.escapes() : syntax.escapesBare());
+            escaped = !escaped && next == '\\' && (place == State.QUOTED ? syntax.escapes() : syntax.escapesBare());
         }
         return next;
     }
 
-    private Place after(int next) {
-        if (place == Place.QUOTED) {
-            return next == syntax.quote() ? Place.AFTER_QUOTE : Place.QUOTED;
-        } else if (next == syntax.quote() && place != Place.BARE) {
-            return Place.QUOTED;
+    private State after(int next) {
+        if (place == State.QUOTED) {
+            return next == syntax.quote() ? State.AFTER_QUOTE : State.QUOTED;
+        } else if (next == syntax.quote() && place != State.BARE) {
+            return State.QUOTED;
         }
-        boolean pads = place == Place.FIELD_START && next == ' '; // the file may yet turn out to be padded
-        return next == '\n' || pads ? Place.FIELD_START : Place.BARE;
+        boolean pads = place == State.FIELD_START && next == ' '; // the file may yet turn out to be padded
+        return next == '\n' || pads ? State.FIELD_START : State.BARE;
     }
 
     private boolean isAtDelimiter() throws IOException {

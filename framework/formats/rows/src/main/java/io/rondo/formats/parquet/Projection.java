@@ -22,24 +22,24 @@ final class Projection {
      * @param path names it in messages about values, and lacks the groups within lists and maps
      * @param storedPath names it in messages about pages
      */
-    private record Place(SchemaNode node, String path, String storedPath, int definition, int repetition) {
-        static Place of(SchemaNode column) {
-            return new Place(null, "", "", 0, 0).enter(column, column.name, column.name);
+    private record Nesting(SchemaNode node, String path, String storedPath, int definition, int repetition) {
+        static Nesting of(SchemaNode column) {
+            return new Nesting(null, "", "", 0, 0).enter(column, column.name, column.name);
         }
 
-        Place member(int position) {
+        Nesting member(int position) {
             SchemaNode child = node.children.get(position);
             return enter(child, path + "." + child.name, storedPath + "." + child.name);
         }
 
         /** A child of a list or a map, or of the group within. */
-        Place part(int position) {
+        Nesting part(int position) {
             SchemaNode child = node.children.get(position);
             return enter(child, path, storedPath + "." + child.name);
         }
 
-        private Place enter(SchemaNode child, String childPath, String childStoredPath) {
-            return new Place(
+        private Nesting enter(SchemaNode child, String childPath, String childStoredPath) {
+            return new Nesting(
                     child,
                     childPath,
                     childStoredPath,
@@ -68,10 +68,10 @@ final class Projection {
 
     /** Throws {@link BadValue} if the column of the file's rows has another shape than the type. */
     Assembler column(SchemaNode stored, ColumnType type) {
-        return field(Place.of(stored), type);
+        return field(Nesting.of(stored), type);
     }
 
-    private Assembler field(Place place, ColumnType type) {
+    private Assembler field(Nesting place, ColumnType type) {
         if (!place.node.isRepeated()) {
             return value(place, type);
         } else if (type instanceof ListType list) { // protobuf's lists have no group around them
@@ -81,7 +81,7 @@ final class Projection {
     }
 
     /** Of a node that is repeated, this is one element. */
-    private Assembler value(Place place, ColumnType type) {
+    private Assembler value(Nesting place, ColumnType type) {
         boolean isList = place.node.meaning == Meaning.LIST;
         boolean isMap = place.node.meaning == Meaning.MAP;
         if (place.node.isColumn()) {
@@ -97,14 +97,14 @@ final class Projection {
                 .in(place.path);
     }
 
-    private Assembler scalar(Place place, ScalarType type) {
+    private Assembler scalar(Nesting place, ScalarType type) {
         var conversion = new Conversion(place.node, type, place.path, (number, bad) -> row.report(bad));
         risks.add(conversion);
         return new Assembler.Scalar(leaf(place, conversion), place.node, conversion, row);
     }
 
     /** A writer that has seen only nulls cannot know that they stand for records or lists. */
-    private Assembler mismatch(Place place, ColumnType type) {
+    private Assembler mismatch(Nesting place, ColumnType type) {
         BadValue mismatch = BadValue.mismatch("a single value", type).in(place.path);
         if (place.node.repetition != FieldRepetitionType.OPTIONAL) {
             throw mismatch;
@@ -113,12 +113,12 @@ final class Projection {
         return new Assembler.Mismatch(leaf(place, null), mismatch, row);
     }
 
-    private LeafEntries leaf(Place place, Conversion conversion) {
+    private LeafEntries leaf(Nesting place, Conversion conversion) {
         return new LeafEntries(
                 file, footer, place.node, place.storedPath, place.definition, place.repetition, conversion);
     }
 
-    private Assembler struct(Place place, RowType<?> type) {
+    private Assembler struct(Nesting place, RowType<?> type) {
         Object[] blank = new Object[type.fields().size()];
         int[] positions;
         try {
@@ -151,17 +151,17 @@ final class Projection {
     }
 
     /** Some column must be read to learn whether a struct is null, even if the record wants none of them. */
-    private Assembler ignored(Place struct) {
-        Place place = struct;
+    private Assembler ignored(Nesting struct) {
+        Nesting place = struct;
         while (!place.node.isColumn()) {
             place = place.member(0);
         }
         return new Assembler.Ignored(leaf(place, null), struct.repetition);
     }
 
-    private Assembler list(Place place, ListType type) {
-        Place repeated = place.part(0);
-        Place element = isElement(repeated.node, place.node.name) ? repeated : repeated.part(0);
+    private Assembler list(Nesting place, ListType type) {
+        Nesting repeated = place.part(0);
+        Nesting element = isElement(repeated.node, place.node.name) ? repeated : repeated.part(0);
         return new Assembler.Elements(
                 type, value(element, type.element()), repeated.repeatedFrom(place.definition), place.path, row);
     }
@@ -175,8 +175,8 @@ final class Projection {
                 || repeated.name.equals(list + "_tuple");
     }
 
-    private Assembler map(Place place, MapType type) {
-        Place repeated = place.part(0);
+    private Assembler map(Nesting place, MapType type) {
+        Nesting repeated = place.part(0);
         Assembler keys = field(repeated.part(0), type.key());
         Assembler[] parts = repeated.node.children.size() > 1
                 ? new Assembler[] {keys, field(repeated.part(1), type.value())}

@@ -26,7 +26,7 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
     /** A String reads any value as its JSON text. */
     private static final Shape.Scalar ANY = new Shape.Scalar(String.class);
 
-    private final Place rows = new Place();
+    private final Values rows = new Values();
     private JsonSample first;
     private JsonSample current;
 
@@ -107,10 +107,10 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
     }
 
     /** The values at one place of all rows, such as those of a member, or all elements of its arrays. */
-    private final class Place {
+    private final class Values {
         private final TypeGuess scalar = new TypeGuess(false, request.lossless());
-        private final Map<String, Place> members = new LinkedHashMap<>();
-        private Place elements;
+        private final Map<String, Values> members = new LinkedHashMap<>();
+        private Values elements;
         private long objects;
         private long arrays;
         private long scalars;
@@ -118,11 +118,11 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
         void add(Object value) {
             if (value instanceof Map<?, ?> object) {
                 objects++;
-                object.forEach((name, member) -> members.computeIfAbsent((String) name, unknown -> new Place())
+                object.forEach((name, member) -> members.computeIfAbsent((String) name, unknown -> new Values())
                         .add(member));
             } else if (value instanceof List<?> array) {
                 arrays++;
-                elements = elements == null ? new Place() : elements;
+                elements = elements == null ? new Values() : elements;
                 array.forEach(elements::add);
             } else if (value instanceof String text) {
                 scalars++;

@@ -15,7 +15,7 @@ import io.rondo.api.local.LocalJobRunner;
 import io.rondo.api.local.TestJob;
 import io.rondo.engine.data.batch.Ranges;
 import io.rondo.engine.data.batch.SkippingReader;
-import io.rondo.engine.planned.usage.FilterRanges;
+import io.rondo.engine.planned.analysis.FilterRanges;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.reject.RejectingReader;

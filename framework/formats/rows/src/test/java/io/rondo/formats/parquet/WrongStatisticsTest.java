@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.rondo.api.Function1;
 import io.rondo.api.io.FileSlice;
 import io.rondo.engine.data.batch.SkippingReader;
-import io.rondo.engine.planned.usage.FilterRanges;
+import io.rondo.engine.planned.analysis.FilterRanges;
 import io.rondo.formats.MemoryFile;
 import io.rondo.formats.Parquet;
 import java.io.ByteArrayInputStream;

@@ -1,7 +1,7 @@
 package io.rondo.jobmaster.client.submit;
 
 import io.rondo.base.config.JvmDefault;
-import io.rondo.engine.planned.usage.TaskCode.Call;
+import io.rondo.engine.planned.analysis.TaskCode.Call;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -2,9 +2,9 @@ package io.rondo.jobmaster.client.submit;
 
 import io.rondo.base.config.JvmDefault;
 import io.rondo.base.log.Warnings;
+import io.rondo.engine.planned.analysis.TaskCode.Call;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.job.JobRequest;
-import io.rondo.engine.planned.usage.TaskCode.Call;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import java.io.File;
 import java.util.ArrayList;

@@ -21,37 +21,37 @@ final class FailureAttribution {
     private FailureAttribution() {}
 
     /** The workers at fault, once for each failure, and when that was found. */
-    record Verdict(List<String> workers, long time) {
-        private static final Verdict NONE = new Verdict(List.of(), 0);
+    record Blame(List<String> workers, long time) {
+        private static final Blame NONE = new Blame(List.of(), 0);
     }
 
     /** @param job before the record */
-    static Verdict of(Job job, JobRecord record) {
+    static Blame of(Job job, JobRecord record) {
         if (record instanceof AttemptEnded ended) {
             boolean failed = ended.end() == AttemptEnd.FAILED && ended.attempt().kind() != StageKind.OUTPUT;
             return failed && ended.kind() != ErrorKind.USER
-                    ? new Verdict(List.of(job.attempt(ended.attempt()).worker()), ended.time())
-                    : Verdict.NONE;
+                    ? new Blame(List.of(job.attempt(ended.attempt()).worker()), ended.time())
+                    : Blame.NONE;
         }
         if (record instanceof MapLost lost) {
             return lost.unfetched()
-                    ? new Verdict(
+                    ? new Blame(
                             List.of(job.tasks(lost.stage())
                                     .at(lost.task())
                                     .result()
                                     .worker()),
                             lost.time())
-                    : Verdict.NONE;
+                    : Blame.NONE;
         }
         if (record instanceof MapFinished finished) {
-            return new Verdict(ofUserFailures(job, finished.attempt()), finished.time());
+            return new Blame(ofUserFailures(job, finished.attempt()), finished.time());
         }
         if (record instanceof JobRecord.Planned planned) {
-            return new Verdict(ofUserFailures(job, planned.attempt()), planned.time());
+            return new Blame(ofUserFailures(job, planned.attempt()), planned.time());
         }
         return record instanceof AttemptPrepared prepared
-                ? new Verdict(ofUserFailures(job, prepared.attempt()), prepared.time())
-                : Verdict.NONE;
+                ? new Blame(ofUserFailures(job, prepared.attempt()), prepared.time())
+                : Blame.NONE;
     }
 
     /**

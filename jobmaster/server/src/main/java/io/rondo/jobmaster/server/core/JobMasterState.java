@@ -114,10 +114,10 @@ final class JobMasterState {
 
     private void change(Job job, JobRecord record) {
         Job next = JobChanges.after(job, record);
-        FailureAttribution.Verdict verdict = FailureAttribution.of(job, record);
-        for (String worker : verdict.workers()) {
+        FailureAttribution.Blame blame = FailureAttribution.of(job, record);
+        for (String worker : blame.workers()) {
             next = next.with(FailureAttribution.plus(next.workerFailures(), worker), next.takenFrom());
-            suspicions.failed(worker, verdict.time());
+            suspicions.failed(worker, blame.time());
         }
         if (job.isOver()) {
             over.put(next.id(), next);

@@ -24,7 +24,7 @@ import io.rondo.jobmaster.server.core.JobRecord.MapMoved;
 import io.rondo.jobmaster.server.core.JobRecord.Noted;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStepDone;
-import io.rondo.jobmaster.server.core.RetryPolicy.Verdict;
+import io.rondo.jobmaster.server.core.RetryPolicy.Remedy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -209,14 +209,14 @@ final class ReportHandler {
 
     private void failed(Job job, Task task, Report.Failed failed) {
         String message = TextLimits.shortened(failed.message());
-        Verdict verdict = verdict(job, task, failed, message);
-        AttemptEnd end = verdict == Verdict.RETRY_UNCOUNTED ? AttemptEnd.LOST : AttemptEnd.FAILED;
+        Remedy remedy = remedy(job, task, failed, message);
+        AttemptEnd end = remedy == Remedy.RETRY_UNCOUNTED ? AttemptEnd.LOST : AttemptEnd.FAILED;
         records.add(new AttemptEnded(failed.attempt(), end, message, now, failed.kind()));
         if (failed.code().equals(ErrorCode.RUN_TAKEN_OVER.text()) && OutputActionPlanner.publishes(failed.attempt())) {
             giveUpPublication(job, Job.outputOf(failed.attempt().task()));
             return;
         }
-        switch (verdict) {
+        switch (remedy) {
             case FAIL_JOB -> {
                 if (failed.attempt().kind() == StageKind.OUTPUT || job.state() == JobState.RUNNING) {
                     abort(job, failure(failed, task, message));
@@ -242,12 +242,12 @@ final class ReportHandler {
         }
     }
 
-    private Verdict verdict(Job job, Task task, Report.Failed failed, String message) {
+    private Remedy remedy(Job job, Task task, Report.Failed failed, String message) {
         if (failed.code().equals(RetryPolicy.PROCESS_LOST)) {
-            return Verdict.RETRY_UNCOUNTED; // also for a step of an output
+            return Remedy.RETRY_UNCOUNTED; // also for a step of an output
         }
         if (failed.kind() != ErrorKind.USER && OutputActionPlanner.cleansReservedSink(job, failed.attempt())) {
-            return Verdict.RETRY_FOREVER;
+            return Remedy.RETRY_FOREVER;
         }
         int same = (int) task.attempts().stream()
                 .filter(attempt -> attempt.message().equals(message))
@@ -256,16 +256,16 @@ final class ReportHandler {
             int step = failed.attempt().task();
             boolean preparesSink = Job.actionOf(step) == OutputAction.PREPARE && job.isSink(Job.outputOf(step));
             if (preparesSink && task.failures() == 0 && mayHaveSmallHeap(job)) {
-                return Verdict.RETRY;
+                return Remedy.RETRY;
             }
             return retries.ofOutput(Job.actionOf(failed.attempt().task()), failed.kind(), task.failures(), same);
         }
-        Verdict verdict = retries.ofJob(
+        Remedy remedy = retries.ofJob(
                         job.submission().settings(), failed.attempt().kind() == StageKind.MAP)
                 .ofTask(failed.kind(), failed.code(), task.failures(), same);
         // The limits of records and lookups follow the heap, so only a refusal in the full heap is final.
         boolean mayPass = task.failures() == 0 && RetryPolicy.mayDependOnHeap(failed.code());
-        return verdict == Verdict.FAIL_JOB && mayPass && mayHaveSmallHeap(job) ? Verdict.RETRY : verdict;
+        return remedy == Remedy.FAIL_JOB && mayPass && mayHaveSmallHeap(job) ? Remedy.RETRY : remedy;
     }
 
     /** A worker may report to a new leader before it has registered there. */

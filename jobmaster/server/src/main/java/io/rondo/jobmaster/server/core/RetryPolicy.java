@@ -72,7 +72,7 @@ record RetryPolicy(int maxAttempts, boolean retriesAll) {
         return !code.equals(ErrorCode.WARNING.text()) && !code.equals(ErrorCode.EMITTED_IN_CLEANUP.text());
     }
 
-    enum Verdict {
+    enum Remedy {
         /** Retry, on another worker if there is one. */
         RETRY,
         /** Retry, and do not count the failure, as the attempt did not cause it. */
@@ -91,25 +91,25 @@ record RetryPolicy(int maxAttempts, boolean retriesAll) {
      * @param failuresBefore earlier failures of the same task
      * @param sameBefore how many of them had the same message
      */
-    Verdict ofTask(ErrorKind kind, String code, int failuresBefore, int sameBefore) {
+    Remedy ofTask(ErrorKind kind, String code, int failuresBefore, int sameBefore) {
         // A worker says that a lack of memory is retryable as long as it can run fewer tasks beside the next attempt.
         boolean crowdedOut = kind == ErrorKind.RETRYABLE && code.equals(ErrorCode.OUT_OF_MEMORY.text());
         if (UNCOUNTED_CODES.contains(code) || (crowdedOut && maxAttempts > 1)) {
-            return Verdict.RETRY_UNCOUNTED;
+            return Remedy.RETRY_UNCOUNTED;
         }
         ErrorKind counted = COUNTED_AS.getOrDefault(code, kind);
         return REFUSAL_CODES.contains(code) || isPermanent(counted, failuresBefore, sameBefore)
-                ? Verdict.FAIL_JOB
-                : Verdict.RETRY;
+                ? Remedy.FAIL_JOB
+                : Remedy.RETRY;
     }
 
     /** The verdict on failed commit work. What is decided must be published, and leftovers must not fail a job. */
-    Verdict ofOutput(OutputAction action, ErrorKind kind, int failuresBefore, int sameBefore) {
+    Remedy ofOutput(OutputAction action, ErrorKind kind, int failuresBefore, int sameBefore) {
         boolean permanent = isPermanent(kind, failuresBefore, sameBefore);
         return switch (action) {
-            case RESERVE, PREPARE -> permanent || kind == ErrorKind.USER ? Verdict.FAIL_JOB : Verdict.RETRY;
-            case PUBLISH -> Verdict.RETRY_FOREVER;
-            case CLEAN -> permanent ? Verdict.SKIP : Verdict.RETRY;
+            case RESERVE, PREPARE -> permanent || kind == ErrorKind.USER ? Remedy.FAIL_JOB : Remedy.RETRY;
+            case PUBLISH -> Remedy.RETRY_FOREVER;
+            case CLEAN -> permanent ? Remedy.SKIP : Remedy.RETRY;
         };
     }
 

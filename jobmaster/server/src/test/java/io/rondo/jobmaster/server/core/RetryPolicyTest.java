@@ -8,16 +8,16 @@ import static io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction.CLE
 import static io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction.PREPARE;
 import static io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction.PUBLISH;
 import static io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction.RESERVE;
-import static io.rondo.jobmaster.server.core.RetryPolicy.Verdict.FAIL_JOB;
-import static io.rondo.jobmaster.server.core.RetryPolicy.Verdict.RETRY;
-import static io.rondo.jobmaster.server.core.RetryPolicy.Verdict.RETRY_FOREVER;
-import static io.rondo.jobmaster.server.core.RetryPolicy.Verdict.RETRY_UNCOUNTED;
-import static io.rondo.jobmaster.server.core.RetryPolicy.Verdict.SKIP;
+import static io.rondo.jobmaster.server.core.RetryPolicy.Remedy.FAIL_JOB;
+import static io.rondo.jobmaster.server.core.RetryPolicy.Remedy.RETRY;
+import static io.rondo.jobmaster.server.core.RetryPolicy.Remedy.RETRY_FOREVER;
+import static io.rondo.jobmaster.server.core.RetryPolicy.Remedy.RETRY_UNCOUNTED;
+import static io.rondo.jobmaster.server.core.RetryPolicy.Remedy.SKIP;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
-import io.rondo.jobmaster.server.core.RetryPolicy.Verdict;
+import io.rondo.jobmaster.server.core.RetryPolicy.Remedy;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class RetryPolicyTest {
     private static final RetryPolicy RETRIES = new RetryPolicy(4);
 
     /** {@code same} is the number of earlier failures with the same message. */
-    private record Row(ErrorKind kind, String code, int before, int same, Verdict verdict) {}
+    private record Row(ErrorKind kind, String code, int before, int same, Remedy verdict) {}
 
     @Test
     void afterAMapOrReduceHasFailed() {
@@ -70,7 +70,7 @@ class RetryPolicyTest {
         assertEquals(FAIL_JOB, new RetryPolicy(1).ofTask(RETRYABLE, "out-of-memory", 0, 0));
     }
 
-    private record OutputRow(OutputAction action, ErrorKind kind, int before, int same, Verdict verdict) {}
+    private record OutputRow(OutputAction action, ErrorKind kind, int before, int same, Remedy verdict) {}
 
     @Test
     void afterCommitWorkHasFailed() {

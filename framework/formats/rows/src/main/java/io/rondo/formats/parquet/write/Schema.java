@@ -36,11 +36,11 @@ final class Schema {
     }
 
     /** An element's path, and the levels that a value has there. */
-    private record Place(List<String> path, int repetitionType, int definition, int repetition) {
-        Place inner(String name, int type) {
+    private record Nesting(List<String> path, int repetitionType, int definition, int repetition) {
+        Nesting inner(String name, int type) {
             List<String> longer = new ArrayList<>(path);
             longer.add(name);
-            return new Place(
+            return new Nesting(
                     longer, type, definition + (type == REQUIRED ? 0 : 1), repetition + (type == REPEATED ? 1 : 0));
         }
 
@@ -54,12 +54,12 @@ final class Schema {
 
     Schema(String name, List<FileField> fields) {
         elements.add(new ThriftOutput().text(4, name).i32(5, fields.size()).finish());
-        addAll(new Place(List.of(), REQUIRED, 0, 0), fields);
+        addAll(new Nesting(List.of(), REQUIRED, 0, 0), fields);
     }
 
-    private void addAll(Place outer, List<FileField> fields) {
+    private void addAll(Nesting outer, List<FileField> fields) {
         for (FileField field : fields) {
-            Place place = outer.inner(field.name(), field.required() ? REQUIRED : OPTIONAL);
+            Nesting place = outer.inner(field.name(), field.required() ? REQUIRED : OPTIONAL);
             if (field.type() instanceof ScalarType scalar) {
                 addLeaf(place, field, scalar);
             } else if (field.type() instanceof ListType) {
@@ -73,18 +73,18 @@ final class Schema {
         }
     }
 
-    private void addRepeated(Place place, FileField field, Meaning meaning, String name) {
+    private void addRepeated(Nesting place, FileField field, Meaning meaning, String name) {
         elements.add(finish(group(place, 1), field, meaning));
-        Place each = place.inner(name, REPEATED);
+        Nesting each = place.inner(name, REPEATED);
         elements.add(group(each, field.parts().size()).finish());
         addAll(each, field.parts());
     }
 
-    private static ThriftOutput group(Place place, int children) {
+    private static ThriftOutput group(Nesting place, int children) {
         return place.describe(new ThriftOutput()).i32(5, children);
     }
 
-    private void addLeaf(Place place, FileField field, ScalarType type) {
+    private void addLeaf(Nesting place, FileField field, ScalarType type) {
         Leaf leaf = new Leaf(place.path, field, place.definition, place.repetition);
         ThriftOutput element = new ThriftOutput().i32(1, leaf.physical().code);
         if (field.fixedBytes() > 0) {

@@ -1,0 +1,42 @@
+package io.rondo.engine.planned.analysis.state;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** What a branch tests, in one call of its method. */
+final class Condition {
+    final Set<Object> origins = new LinkedHashSet<>();
+    final List<Arm> arms = new ArrayList<>();
+
+    /** Whether it asks which value is greater, as a running maximum does and a cache does not. */
+    boolean orders;
+
+    /** One outcome of the test. */
+    final class Arm {
+        final Set<Cell> written = new LinkedHashSet<>();
+
+        Condition condition() {
+            return Condition.this;
+        }
+
+        /** Whether it writes what the condition has tested, as the code for a cache miss does. */
+        boolean isMiss() {
+            return tested().stream()
+                    .anyMatch(origin -> origin instanceof Cell cell && (cell.isLatch || written.contains(cell)));
+        }
+    }
+
+    Arm arm(int index) {
+        while (arms.size() <= index) {
+            arms.add(new Arm());
+        }
+        return arms.get(index);
+    }
+
+    /** Its origins, with those of the conditions among them. */
+    Set<Object> tested() {
+        return Cell.closure(origins, origin -> origin instanceof Condition);
+    }
+}

@@ -1,0 +1,149 @@
+package io.rondo.engine.planned.runs;
+
+import io.rondo.base.error.ErrorCode;
+import io.rondo.base.error.RondoException;
+import io.rondo.engine.planned.runs.Evidence.Commit;
+import io.rondo.engine.planned.runs.Evidence.DeadRun;
+import io.rondo.engine.planned.runs.Evidence.Fate;
+import io.rondo.engine.planned.runs.Evidence.Reuse;
+import io.rondo.engine.planned.runs.Evidence.Target;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Whether a load has run, and so what a further run of it does.
+ *
+ * @param reason for the user; empty for a run that needs none
+ * @param doubtful whether rows may be missing or doubled, so that even a quiet run must give the reason
+ */
+public record LoadDecision(Action action, String reason, boolean doubtful) {
+    public enum Action {
+        RUN,
+        DONE,
+        WAIT,
+        REFUSE
+    }
+
+    private static final LoadDecision RUN = new LoadDecision(Action.RUN, "", false);
+
+    /** A pure function. An id goes before a position, and dead runs count only for a load that has neither. */
+    public static LoadDecision of(Evidence load) {
+        LoadDecision ofId = byId(load);
+        if (ofId.action != Action.RUN) {
+            return ofId;
+        } else if (load.position().isPresent()) {
+            Evidence.Position position = load.position().get();
+            return position.news() || position.due() ? ofId : new LoadDecision(Action.DONE, position.idle(), false);
+        }
+        return load.id().isEmpty() ? byDeadRuns(load) : ofId;
+    }
+
+    private static LoadDecision byId(Evidence load) {
+        Optional<String> holder = load.targets().stream()
+                .flatMap(target -> target.holder().stream())
+                .findFirst();
+        List<Target> written = load.targets().stream()
+                .filter(target -> !target.commits().isEmpty())
+                .toList();
+        if (holder.isPresent()) {
+            return new LoadDecision(Action.WAIT, holder.get(), false);
+        } else if (written.isEmpty()) {
+            return RUN;
+        }
+        List<String> doubts =
+                written.stream().flatMap(target -> doubt(load, target).stream()).toList();
+        boolean nowhere = doubts.size() == written.size();
+        if (nowhere && load.reuse() == Reuse.LOAD) {
+            return new LoadDecision(Action.RUN, doubts.get(0) + " The job runs again, as --reused-id asks.", false);
+        }
+        Optional<Target> unwritten = load.targets().stream()
+                .filter(target -> target.commits().isEmpty())
+                .findFirst();
+        if (unwritten.isPresent()) {
+            return new LoadDecision(
+                    Action.REFUSE,
+                    "A run with the id " + load.id() + " has committed to "
+                            + written.get(0).name() + ", but not to "
+                            + unwritten.get().name()
+                            + ". This run has written nothing. If it is another load, give it"
+                            + " another id. If it is a retry, load the missing targets alone.",
+                    false);
+        } else if (doubts.isEmpty()) {
+            return new LoadDecision(
+                    Action.DONE,
+                    "A run with the id " + load.id() + " has committed already, so the job does not run again.",
+                    false);
+        }
+        return new LoadDecision(
+                load.reuse() == Reuse.WARN ? Action.DONE : Action.REFUSE,
+                doubts.get(0) + " This run has loaded nothing. "
+                        + (nowhere
+                                ? "To load its input, give it another id, or --reused-id load. Neither removes rows that were"
+                                        + " appended before: if this input replaces such rows, delete them first."
+                                : "Other targets still have the load's rows, so write that one alone, under another id."),
+                true);
+    }
+
+    /** Empty if the target has this very load, or nothing says that it has not. */
+    private static Optional<String> doubt(Evidence load, Target target) {
+        List<Fate> fates = target.commits().stream()
+                .filter(commit ->
+                        commit.input().startsWith(load.input()) || load.input().startsWith(commit.input()))
+                .map(Commit::fate)
+                // People drain the outputs of incremental jobs, and a position tells of that itself.
+                .map(fate -> load.position().isPresent() && fate != Fate.REMOVED ? Fate.INTACT : fate)
+                .toList();
+        if (fates.isEmpty()) {
+            return Optional.of(
+                    "A run with the id " + load.id() + " has committed other input files to " + target.name() + ".");
+        }
+        return fates.contains(Fate.INTACT)
+                ? Optional.empty()
+                : Optional.of(target.name() + " has been "
+                        + fates.get(0).name().toLowerCase(Locale.ROOT).replace('_', ' ')
+                        + " since the run with the id " + load.id() + " wrote it.");
+    }
+
+    /** Only the user knows whether a run with another input is a second try, or has rows of its own. */
+    private static LoadDecision byDeadRuns(Evidence load) {
+        if (!load.repeatable() && load.deadRuns().stream().anyMatch(DeadRun::sameWork)) {
+            return new LoadDecision(
+                    Action.DONE,
+                    "The job is not run again: the recovered run had the same program, arguments and input.",
+                    false);
+        }
+        List<DeadRun> before =
+                load.deadRuns().stream().filter(DeadRun::sameTarget).toList();
+        for (DeadRun run : before) {
+            if (run.sameRows()) {
+                return new LoadDecision(
+                        Action.REFUSE,
+                        "The rows of a run that died after its commit are now in the target. This run may read the same"
+                                + " rows, so it has appended nothing. Before you append all rows once more, run "
+                                + run.recovery() + ".",
+                        false);
+            }
+        }
+        return before.isEmpty()
+                ? RUN
+                : new LoadDecision(
+                        Action.RUN,
+                        "This run counts as another job than the recovered one, so it appends too."
+                                + " Rows that both have read will be there twice.",
+                        true);
+    }
+
+    /** Throws the USER error of a run that must wait or is refused. Otherwise returns whether the load is done. */
+    public boolean isDoneOrThrow() {
+        return switch (action) {
+            case RUN -> false;
+            case DONE -> true;
+            case WAIT -> throw RondoException.user(ErrorCode.OUTPUT_RESERVED, reason);
+            case REFUSE ->
+                throw doubtful
+                        ? RondoException.user("run-id-reused", reason)
+                        : RondoException.user("output-exists", reason);
+        };
+    }
+}
