@@ -24,7 +24,7 @@ find_packages() {
   if ! command -v python3 >/dev/null; then missing+=(python3); fi
   install_packages ${missing[@]+"${missing[@]}"}
   export RONDO_NEEDS_POSTGRES=1 RONDO_NEEDS_MARIADB=1 RONDO_NEEDS_PGBOUNCER=1 RONDO_NEEDS_SQLITE=1
-  export RONDO_NEEDS_CHROMIUM=1 RONDO_NEEDS_PROMETHEUS=1 RONDO_NEEDS_HISTORY=1
+  export RONDO_NEEDS_CHROMIUM=1 RONDO_NEEDS_PROMETHEUS=1
 }
 
 find_packages

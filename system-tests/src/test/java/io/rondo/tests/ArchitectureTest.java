@@ -99,7 +99,6 @@ class ArchitectureTest {
             new Confinement(
                     "ASM",
                     List.of("org.objectweb.asm.."),
-                    "io.rondo.engine.planned.legacy",
                     "io.rondo.mapreduce.classes",
                     "io.rondo.engine.data.bytecode",
                     "io.rondo.engine.planned.analysis..",

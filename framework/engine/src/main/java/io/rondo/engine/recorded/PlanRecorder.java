@@ -71,7 +71,6 @@ final class PlanRecorder implements Plan {
     private final Map<String, String> settings;
     private final RejectSteps rejects;
     private final boolean traced;
-    private final List<Runnable> postponed = new ArrayList<>();
     private int writes;
     private boolean finished;
     private final Map<String, String> fixed = new HashMap<>();
@@ -131,14 +130,6 @@ final class PlanRecorder implements Plan {
 
     boolean leavesOutCombiners() {
         return settings.containsKey(JobPlan.WITHOUT_COMBINERS);
-    }
-
-    void forgetName() {
-        name = Optional.empty();
-    }
-
-    void forgetSpeculation() {
-        speculation = Optional.empty();
     }
 
     @Override
@@ -218,10 +209,6 @@ final class PlanRecorder implements Plan {
 
     Spills spills() {
         return binding.spills();
-    }
-
-    void postpone(Runnable later) {
-        postponed.add(later);
     }
 
     /** False in the tasks of a job that an earlier release has submitted. Such a job keeps the plan of that release. */
@@ -389,7 +376,6 @@ final class PlanRecorder implements Plan {
 
     /** @param otherwise the job's name if the program sets none */
     JobPlan finish(String otherwise) {
-        postponed.forEach(Runnable::run);
         if (steps.stream().noneMatch(step -> step.action().isEnd())) {
             throw new IllegalPlan("The program describes nothing to write. End its chain of steps with write(...).");
         }

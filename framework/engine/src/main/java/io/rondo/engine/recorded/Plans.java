@@ -102,34 +102,6 @@ public final class Plans {
         return !(plan instanceof PlanRecorder recorder) || recorder.isKnownToSubmitter(rule);
     }
 
-    /** As {@link Plan#name}, but the engine's plan may have a name already. */
-    public static Plan replaceName(Plan plan, String name) {
-        if (plan instanceof PlanRecorder recorder) {
-            recorder.forgetName();
-        }
-        return plan.name(name);
-    }
-
-    /** The same for {@link Plan#speculation(boolean)}. */
-    public static Plan replaceSpeculation(Plan plan, boolean allowed) {
-        if (plan instanceof PlanRecorder recorder) {
-            recorder.forgetSpeculation();
-        }
-        return plan.speculation(allowed);
-    }
-
-    /**
-     * Runs steps when the program has returned, in the order of these calls. A plan that is not the engine's gets them
-     * at once.
-     */
-    public static void postpone(Plan plan, Runnable steps) {
-        if (plan instanceof PlanRecorder recorder) {
-            recorder.postpone(steps);
-        } else {
-            steps.run();
-        }
-    }
-
     private static JobPlan recorded(
             Program program, RecordedArguments words, Map<String, String> settings, boolean traced) {
         PlanRecorder plan = new PlanRecorder(settings, traced);

@@ -2,7 +2,7 @@ package io.rondo.engine.planned.job;
 
 import io.rondo.base.integration.Integrations;
 import io.rondo.engine.data.bytecode.LoadedFiles;
-import io.rondo.engine.planned.legacy.AdaptingClassLoader;
+import io.rondo.engine.planned.classloading.UnloadingClassLoader;
 import java.io.IOException;
 import java.net.URL;
 import java.sql.Driver;
@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * versions of libraries than the engine. The API and the types it uses always come from the engine, and JDK classes
  * from the JDK.
  */
-public class JobClassLoader extends AdaptingClassLoader {
+public class JobClassLoader extends UnloadingClassLoader {
     static final List<String> SHARED = List.of(
             "io.rondo.api.",
             "io.rondo.plan.",
