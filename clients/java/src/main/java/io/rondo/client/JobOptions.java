@@ -52,7 +52,5 @@ public interface JobOptions<T> {
      * Chooses the mode of the output directories for which the program chooses none, like {@code --append} and {@code
      * --overwrite-partitions}. It replaces an earlier choice, and {@link #overwrite}.
      */
-    default T mode(SaveMode mode) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement mode.");
-    }
+    T mode(SaveMode mode);
 }

@@ -46,6 +46,7 @@ import java.util.concurrent.TimeUnit;
  * that needs it waits, and throws if it cannot start. Closing it kills its jobs first, so that they leave nothing
  * beside their outputs.
  */
+@Internal
 public final class EmbeddedEngine implements Engine {
     /** How often the jobs that nobody waits for are looked up, which must happen before they leave the history. */
     private static final long LOOK_SECONDS = 10;
@@ -127,8 +128,6 @@ public final class EmbeddedEngine implements Engine {
         }
     }
 
-    /** @deprecated speaks the master's protocol; use {@link io.rondo.client.Rondo#embedded} */
-    @Deprecated
     @Override
     public Optional<JobClient> master() {
         return Optional.of(cluster().protocols().jobs());

@@ -263,6 +263,7 @@ public final class MiniCluster implements AutoCloseable {
     }
 
     /** Starts a storage node with changed settings. */
+    @Internal
     public void startNode(int number, UnaryOperator<StorageNodeSettings> change) {
         startNode(number, change, closer);
     }
@@ -320,54 +321,6 @@ public final class MiniCluster implements AutoCloseable {
         public RpcNetwork rpc(PeerRole role) {
             return networks.calls(role);
         }
-    }
-
-    /**
-     * A client of the master.
-     *
-     * @deprecated speaks the master's protocol; use {@link #run}, {@link #outcome}, or {@link Rondo#attach} of
-     *     {@link #client} to follow, await or kill a job
-     */
-    @Deprecated
-    public JobClient jobs() {
-        return jobs;
-    }
-
-    /**
-     * A client of the store's namespace leader.
-     *
-     * @deprecated speaks the store's protocol; use {@link #store} for files, and {@link #check}, {@link #scrub} and
-     *     {@link #leadingNode} for the state of the store
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // the way on is not the method that it calls
-    public NamespaceClient namespace() {
-        return protocols().namespace();
-    }
-
-    /**
-     * The same over a wrapped network. It works while storage nodes are stopped.
-     *
-     * @deprecated see {@link #namespace()}; for faults, use {@link #stopNode}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public NamespaceClient namespace(UnaryOperator<RpcNetwork> through, Duration timeout) {
-        return protocols().namespace(through, timeout);
-    }
-
-    /** @deprecated see {@link #namespace()} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public NamespaceClient keeper() {
-        return namespace();
-    }
-
-    /** @deprecated see {@link #namespace(UnaryOperator, Duration)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public NamespaceClient keeper(UnaryOperator<RpcNetwork> through, Duration timeout) {
-        return namespace(through, timeout);
     }
 
     /** The number of the storage node that is the namespace leader. Waits until there is one. */
@@ -537,6 +490,7 @@ public final class MiniCluster implements AutoCloseable {
     }
 
     /** The parts that tell metrics and health, by the name of each daemon that runs now. */
+    @Internal
     public Map<String, List<Monitored>> monitored() {
         Map<String, List<Monitored>> parts = new TreeMap<>(Map.of("zookeeper", zooKeeperParts.get()));
         nodes.forEach((number, running) ->
@@ -552,11 +506,13 @@ public final class MiniCluster implements AutoCloseable {
         return store;
     }
 
+    @Internal
     public Storages storages() {
         return storages;
     }
 
     /** The address of a master, for clients in this process. */
+    @Internal
     public Optional<Address> master() {
         return masters.stream().map(JobMaster::address).findFirst();
     }

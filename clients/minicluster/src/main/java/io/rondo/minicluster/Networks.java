@@ -1,5 +1,6 @@
 package io.rondo.minicluster;
 
+import io.rondo.api.Internal;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.InProcessNetwork;
@@ -40,6 +41,7 @@ public final class Networks implements AutoCloseable {
     }
 
     /** Calls over TCP; every listener checks its callers' secrets. */
+    @Internal
     public static Networks tcp(String bindHost, Secrets secrets) {
         Networks networks = new Networks(
                 role -> new GrpcNetwork(role, secrets),
@@ -69,12 +71,6 @@ public final class Networks implements AutoCloseable {
     /** What another process needs to call the daemons; empty if none can. */
     Optional<Secrets> secrets() {
         return Optional.ofNullable(secrets);
-    }
-
-    /** @deprecated speaks the daemons' protocols; use {@link MiniCluster#client} and {@link MiniCluster#store} */
-    @Deprecated
-    public RpcNetwork rpc(PeerRole role) {
-        return calls(role);
     }
 
     RpcNetwork calls(PeerRole role) {

@@ -1,6 +1,7 @@
 package io.rondo.minicluster;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.rondo.api.Internal;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.disk.DataDirectory;
@@ -232,6 +233,7 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /** How a storage node reaches ZooKeeper. */
+    @Internal
     public ZooKeeperSettings zooKeeperSettings(Duration session) {
         Secrets ofNode = Secrets.load(secrets.of("storage-0"));
         return new ZooKeeperSettings(zooKeepers(), session, ofNode.zooKeeper(), ofNode.zooKeeperBundle());
@@ -361,6 +363,7 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /** The address of a storage node. */
+    @Internal
     public Address storageAddress(int number) {
         return address("storage-" + number);
     }

@@ -91,6 +91,7 @@ public final class ThreadCluster implements AutoCloseable {
     }
 
     /** See {@link MiniCluster#monitored}. */
+    @Internal
     public Map<String, List<Monitored>> monitored() {
         return cluster.monitored();
     }

@@ -34,9 +34,8 @@ import java.util.stream.Stream;
  *
  * <p>Every record has a key, since separate types of dataset with and without keys would double the API.
  */
-@SuppressWarnings("deprecation") // programs may still name the earlier types
 @DoNotImplement
-public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
+public interface Dataset<K, V> extends RowWriting<K, V> {
 
     // One record after the other
 
@@ -51,10 +50,8 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      *     a failed read, so it rejects a record only if a subclass of it is named. Naming {@code Exception} or
      *     {@code RuntimeException} does not cover it, even if it is wrapped.
      */
-    default <R> WithRejects<K, R> mapWithRejects(
-            Function1<? super V, R> function, RejectLimit limit, Class<?>... exceptions) {
-        throw LaterSteps.missing(this, "mapWithRejects");
-    }
+    <R> WithRejects<K, R> mapWithRejects(
+            Function1<? super V, R> function, RejectLimit limit, Class<?>... exceptions);
 
     /**
      * Like {@link #map(Function1)} for a function that waits, as for a service: each task makes several calls at a
@@ -69,9 +66,7 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      *     records, so before {@link #show} it may call the function for records that are never shown. A small
      *     file is read by one task.
      */
-    default <R> Dataset<K, R> mapConcurrent(int calls, Function1<? super V, R> function) {
-        throw LaterSteps.missing(this, "mapConcurrent");
-    }
+    <R> Dataset<K, R> mapConcurrent(int calls, Function1<? super V, R> function);
 
     /** Replaces each value by the function's result for key and value. */
     <R> Dataset<K, R> mapWithKey(Function2<? super K, ? super V, R> function);
@@ -88,18 +83,14 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      *
      * @param type the class of the elements, which Java does not keep for a lambda
      */
-    default <R> Dataset<K, R> flatMap(Function1<? super V, ? extends Iterable<? extends R>> function, Class<R> type) {
-        throw LaterSteps.missing(this, "flatMap");
-    }
+    <R> Dataset<K, R> flatMap(Function1<? super V, ? extends Iterable<? extends R>> function, Class<R> type);
 
     /**
      * Replaces each value by all elements of the stream that the function returns. The stream is read element by element on
      * the thread that called the function, and then closed. It may be empty, but null fails the job.
      */
-    default <R> Dataset<K, R> flatMapStream(
-            Function1<? super V, ? extends Stream<? extends R>> function, Class<R> type) {
-        throw LaterSteps.missing(this, "flatMapStream");
-    }
+    <R> Dataset<K, R> flatMapStream(
+            Function1<? super V, ? extends Stream<? extends R>> function, Class<R> type);
 
     /** The records whose value passes the test. */
     Dataset<K, V> filter(Function1<? super V, Boolean> test);
@@ -116,17 +107,13 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      * @throws IllegalPlan if that step has no function, mapper, reducer or command that one task could run in turn, as
      *     with a fold or {@link #mapConcurrent}
      */
-    default Dataset<K, V> sequential() {
-        throw LaterSteps.missing(this, "sequential");
-    }
+    Dataset<K, V> sequential();
 
     /**
      * Declares that each task may have its own copy of the state of the step before this call: {@code
      * rows.filter(seen::add).perTask()}. That state then causes no warning, and does not make the step sequential.
      */
-    default Dataset<K, V> perTask() {
-        throw LaterSteps.missing(this, "perTask");
-    }
+    Dataset<K, V> perTask();
 
     /**
      * Declares that the step before this call keeps nothing from one record or group to the next, shares nothing that can
@@ -143,9 +130,7 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      * for a {@link Mapper} without fields, {@code setup} and {@code cleanup}. {@code bin/submit --explain} says which
      * steps need one. A wrong declaration makes the result depend on the machine.
      */
-    default Dataset<K, V> stateless() {
-        throw LaterSteps.missing(this, "stateless");
-    }
+    Dataset<K, V> stateless();
 
     /** Replaces each key by the function's result for the value. */
     <K2> Dataset<K2, V> keyBy(Function1<? super V, K2> key);
@@ -165,9 +150,7 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      * @param mapper an instance of a class that names the types of its keys and values
      * @param none leave it out. It makes Java try this method last, so that no method reference becomes ambiguous.
      */
-    default <K2, V2> Dataset<K2, V2> map(Mapper<? super K, ? super V, K2, V2> mapper, Void... none) {
-        throw LaterSteps.missing(this, "map");
-    }
+    <K2, V2> Dataset<K2, V2> map(Mapper<? super K, ? super V, K2, V2> mapper, Void... none);
 
     /**
      * Maps the records with a lambda, or with a mapper whose class does not name its types.
@@ -203,9 +186,7 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     }
 
     /** Like {@link #pipe(String)}, with further environment variables. */
-    default Dataset<Void, String> pipe(String command, Map<String, String> environment) {
-        throw LaterSteps.missing(this, "pipe");
-    }
+    Dataset<Void, String> pipe(String command, Map<String, String> environment);
 
     /** Like {@link #pipe(String)}, for a program and its arguments, which no shell reads. */
     default Dataset<Void, String> pipe(List<String> command) {
@@ -213,12 +194,9 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     }
 
     /** Like {@link #pipe(List)}, with further environment variables. */
-    default Dataset<Void, String> pipe(List<String> command, Map<String, String> environment) {
-        throw LaterSteps.missing(this, "pipe");
-    }
+    Dataset<Void, String> pipe(List<String> command, Map<String, String> environment);
 
     /** These records and those of another dataset of the same plan, whose keys and values have the same types. */
-    @Override
     Dataset<K, V> union(Dataset<K, V> other);
 
     // All records together
@@ -234,7 +212,6 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      * keys, to give each reducer a range of about the same size. Lines, rows and distinct values have no keys to sort
      * by; they need {@link #sortedBy}.
      */
-    @Override
     Dataset<K, V> sorted();
 
     /**
@@ -244,17 +221,13 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     <O> Dataset<K, V> sortedBy(Function1<? super V, O> order);
 
     /** Like {@link #sortedBy}, the largest first and null last. */
-    default <O> Dataset<K, V> sortedByDescending(Function1<? super V, O> order) {
-        throw LaterSteps.missing(this, "sortedByDescending");
-    }
+    <O> Dataset<K, V> sortedByDescending(Function1<? super V, O> order);
 
     /**
      * Like {@link #sortedBy}, by several functions, each with its own direction and place for nulls: {@code
      * orderBy(desc(Sale::amount).thenAsc(Sale::shop))}. Records that tie in all the functions come in any order.
      */
-    default Dataset<K, V> orderBy(SortOrder<? super V> order) {
-        throw LaterSteps.missing(this, "orderBy");
-    }
+    Dataset<K, V> orderBy(SortOrder<? super V> order);
 
     /**
      * A result for each value and its place in the whole dataset, from 1 and without gaps. It takes one more shuffle, and
@@ -268,9 +241,7 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      *       so sort such an input first.
      * </ul>
      */
-    default <R> Dataset<K, R> rowNumber(Function2<? super V, Long, R> result) {
-        throw LaterSteps.missing(this, "rowNumber");
-    }
+    <R> Dataset<K, R> rowNumber(Function2<? super V, Long, R> result);
 
     /**
      * The records with the largest results of the function, the largest first, in one part file. Null is the smallest
@@ -281,9 +252,7 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     <O> Dataset<K, V> top(int count, Function1<? super V, O> order);
 
     /** Like {@link #top}, the records with the smallest results, the smallest first. */
-    default <O> Dataset<K, V> bottom(int count, Function1<? super V, O> order) {
-        throw LaterSteps.missing(this, "bottom");
-    }
+    <O> Dataset<K, V> bottom(int count, Function1<? super V, O> order);
 
     /**
      * At most this many records, in one part file. Of sorted records, mapped or filtered ones too, these are the first,
@@ -293,20 +262,14 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      *
      * @param count 0 or more
      */
-    default Dataset<K, V> limit(int count) {
-        throw LaterSteps.missing(this, "limit");
-    }
+    Dataset<K, V> limit(int count);
 
     /** An aggregate of all values, whatever their keys; see {@link Aggregates}. One record, even if there are none. */
-    default <A> Dataset<Void, A> aggregate(Aggregate<V, A> aggregate) {
-        throw LaterSteps.missing(this, "aggregate");
-    }
+    <A> Dataset<Void, A> aggregate(Aggregate<V, A> aggregate);
 
     /** Computes several aggregates of all values in one pass; see {@link Grouped#aggregate(List, Function2)}. */
-    default <R> Dataset<Void, R> aggregate(
-            List<? extends Aggregate<? super V, ?>> aggregates, Function1<Aggregated, R> result) {
-        throw LaterSteps.missing(this, "aggregate");
-    }
+    <R> Dataset<Void, R> aggregate(
+            List<? extends Aggregate<? super V, ?>> aggregates, Function1<Aggregated, R> result);
 
     // Two datasets, by equal keys
 
@@ -324,57 +287,43 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     <W, R> Dataset<K, R> fullJoin(Dataset<K, W> other, Function2<? super V, ? super W, R> result);
 
     /** The records that have a match, each once however many it has. */
-    default Dataset<K, V> semiJoin(Dataset<K, ?> other) {
-        throw LaterSteps.missing(this, "semiJoin");
-    }
+    Dataset<K, V> semiJoin(Dataset<K, ?> other);
 
     /** The records that have no match, as with {@code NOT EXISTS} in SQL. */
-    default Dataset<K, V> antiJoin(Dataset<K, ?> other) {
-        throw LaterSteps.missing(this, "antiJoin");
-    }
+    Dataset<K, V> antiJoin(Dataset<K, ?> other);
 
     /**
      * Joins by the results of two functions, whatever keys the datasets have: {@code orders.join(customers,
      * Order::customer, Customer::id, Invoice::new)}. Both functions return the same type, and their result is the key
      * afterwards.
      */
-    default <K2, W, R> Dataset<K2, R> join(
+    <K2, W, R> Dataset<K2, R> join(
             Dataset<?, W> other,
             Function1<? super V, K2> key,
             Function1<? super W, K2> otherKey,
-            Function2<? super V, ? super W, R> result) {
-        throw LaterSteps.missing(this, "join");
-    }
+            Function2<? super V, ? super W, R> result);
 
     /** {@link #leftJoin(Dataset, Function2)} by the results of two functions. */
-    default <K2, W, R> Dataset<K2, R> leftJoin(
+    <K2, W, R> Dataset<K2, R> leftJoin(
             Dataset<?, W> other,
             Function1<? super V, K2> key,
             Function1<? super W, K2> otherKey,
-            Function2<? super V, ? super W, R> result) {
-        throw LaterSteps.missing(this, "leftJoin");
-    }
+            Function2<? super V, ? super W, R> result);
 
     /** {@link #fullJoin(Dataset, Function2)} by the results of two functions. */
-    default <K2, W, R> Dataset<K2, R> fullJoin(
+    <K2, W, R> Dataset<K2, R> fullJoin(
             Dataset<?, W> other,
             Function1<? super V, K2> key,
             Function1<? super W, K2> otherKey,
-            Function2<? super V, ? super W, R> result) {
-        throw LaterSteps.missing(this, "fullJoin");
-    }
+            Function2<? super V, ? super W, R> result);
 
     /** {@link #semiJoin(Dataset)} by the results of two functions. */
-    default <K2, W> Dataset<K2, V> semiJoin(
-            Dataset<?, W> other, Function1<? super V, K2> key, Function1<? super W, K2> otherKey) {
-        throw LaterSteps.missing(this, "semiJoin");
-    }
+    <K2, W> Dataset<K2, V> semiJoin(
+            Dataset<?, W> other, Function1<? super V, K2> key, Function1<? super W, K2> otherKey);
 
     /** {@link #antiJoin(Dataset)} by the results of two functions. */
-    default <K2, W> Dataset<K2, V> antiJoin(
-            Dataset<?, W> other, Function1<? super V, K2> key, Function1<? super W, K2> otherKey) {
-        throw LaterSteps.missing(this, "antiJoin");
-    }
+    <K2, W> Dataset<K2, V> antiJoin(
+            Dataset<?, W> other, Function1<? super V, K2> key, Function1<? super W, K2> otherKey);
 
     /**
      * A result for each value here and the latest value there that has the same key and is not later, such as an order
@@ -385,26 +334,22 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      * the largest number. A null time has no match, like a null key. Of several values there with the same key and time,
      * their bytes choose one, the same in each run. Times with a zone or an offset are compared as instants.
      */
-    default <K2, T, W, R> Dataset<K2, R> asofJoin(
+    <K2, T, W, R> Dataset<K2, R> asofJoin(
             Dataset<?, W> other,
             Function1<? super V, K2> key,
             Function1<? super W, K2> otherKey,
             Function1<? super V, T> time,
             Function1<? super W, T> otherTime,
-            Function2<? super V, ? super W, R> result) {
-        throw LaterSteps.missing(this, "asofJoin");
-    }
+            Function2<? super V, ? super W, R> result);
 
     /** Like {@link #asofJoin}, and a result with null on the right for each value here that has no match. */
-    default <K2, T, W, R> Dataset<K2, R> asofLeftJoin(
+    <K2, T, W, R> Dataset<K2, R> asofLeftJoin(
             Dataset<?, W> other,
             Function1<? super V, K2> key,
             Function1<? super W, K2> otherKey,
             Function1<? super V, T> time,
             Function1<? super W, T> otherTime,
-            Function2<? super V, ? super W, R> result) {
-        throw LaterSteps.missing(this, "asofLeftJoin");
-    }
+            Function2<? super V, ? super W, R> result);
 
     /**
      * A result for each key of either dataset, from all its values here and there. Both can be iterated over any number
@@ -432,29 +377,21 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      *
      * @param components the names of the key's first components, in their order
      */
-    @Override
     Grouped<K, V> groupBy(String... components);
 
     /** One record for each key, whose value is all values of the key folded into one. No value may be null. */
-    @Override
     Dataset<K, V> fold(Combiner<V> fold);
 
     /** Groups by key, and merges values before the shuffle; see {@link Grouped#combine(Combiner)}. */
-    @Override
     Grouped<K, V> combine(Combiner<V> combiner);
 
     /** Groups by key, with a reducer class as the combiner; see {@link Grouped#combineWith(Class)}. */
-    default Grouped<K, V> combineWith(Class<? extends Reducer<? super K, V, K, V>> type) {
-        throw LaterSteps.missing(this, "combineWith");
-    }
+    Grouped<K, V> combineWith(Class<? extends Reducer<? super K, V, K, V>> type);
 
     /** Groups by key, with a reducer instance as the combiner; see {@link Grouped#combineWith(Reducer)}. */
-    default Grouped<K, V> combineWith(Reducer<? super K, V, K, V> reducer) {
-        throw LaterSteps.missing(this, "combineWith");
-    }
+    Grouped<K, V> combineWith(Reducer<? super K, V, K, V> reducer);
 
     /** Groups by key, and chooses each key's reduce task; see {@link Grouped#partitionBy}. */
-    @Override
     Grouped<K, V> partitionBy(Partitioner<K> partitioner);
 
     /**
@@ -462,15 +399,12 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      * sort's files instead. A count of 1 also keeps a sort's order through {@code map}, {@code flatMap} and
      * {@code filter} with functions.
      */
-    @Override
     Grouped<K, V> reducers(int count);
 
     /** Reduces the values of each key with a reducer class; see {@link Grouped#reduce(Class)}. */
-    @Override
     <K2, V2> Dataset<K2, V2> reduce(Class<? extends Reducer<? super K, V, K2, V2>> type);
 
     /** Reduces the values of each key with a reducer instance; see {@link Grouped#reduce(Reducer)}. */
-    @Override
     <K2, V2> Dataset<K2, V2> reduce(Reducer<? super K, V, K2, V2> reducer);
 
     // Out
@@ -482,9 +416,7 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      * @param claim what must hold, for the failure's message, such as "amounts are positive"
      * @return this dataset
      */
-    default Dataset<K, V> check(String claim, Function1<? super V, Boolean> test) {
-        throw LaterSteps.missing(this, "check");
-    }
+    Dataset<K, V> check(String claim, Function1<? super V, Boolean> test);
 
     /**
      * Prints a few records as a table: the first ones of sorted records, as {@link #limit} finds them, and any of others.
@@ -499,9 +431,7 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      * @param count from 1 to 1,000
      * @return this dataset
      */
-    default Dataset<K, V> show(int count) {
-        throw LaterSteps.missing(this, "show");
-    }
+    Dataset<K, V> show(int count);
 
     /**
      * Writes the records. May be called again to write the same records to a second place.
@@ -512,7 +442,6 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      *
      * @return this dataset
      */
-    @Override
     Dataset<K, V> write(Destination<? super K, ? super V> sink);
 
     /**
@@ -526,41 +455,33 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      *     string become {@code __HIVE_DEFAULT_PARTITION__}, which is read as null.
      * @return this dataset
      */
-    default Dataset<K, V> write(Output<? super K, ? super V> sink, String column, Function1<? super V, ?> value) {
-        throw LaterSteps.missing(this, "write");
-    }
+    Dataset<K, V> write(Output<? super K, ? super V> sink, String column, Function1<? super V, ?> value);
 
     /** Writes each record to a directory for its values of two columns, the outer directory first. */
-    default Dataset<K, V> write(
+    Dataset<K, V> write(
             Output<? super K, ? super V> sink,
             String first,
             Function1<? super V, ?> firstValue,
             String second,
-            Function1<? super V, ?> secondValue) {
-        throw LaterSteps.missing(this, "write");
-    }
+            Function1<? super V, ?> secondValue);
 
     /** Writes each record to a directory for its values of three columns, the outermost directory first. */
-    default Dataset<K, V> write(
+    Dataset<K, V> write(
             Output<? super K, ? super V> sink,
             String first,
             Function1<? super V, ?> firstValue,
             String second,
             Function1<? super V, ?> secondValue,
             String third,
-            Function1<? super V, ?> thirdValue) {
-        throw LaterSteps.missing(this, "write");
-    }
+            Function1<? super V, ?> thirdValue);
 
     /**
      * Writes each record to a directory for its values of any number of columns.
      *
      * @param values gives one value for each column; {@link java.util.Arrays#asList} allows nulls
      */
-    default Dataset<K, V> write(
-            Output<? super K, ? super V> sink, List<String> columns, Function1<? super V, List<?>> values) {
-        throw LaterSteps.missing(this, "write");
-    }
+    Dataset<K, V> write(
+            Output<? super K, ? super V> sink, List<String> columns, Function1<? super V, List<?>> values);
 
     /**
      * Writes each record to a directory within the output, and leaves its columns as they are.
@@ -571,28 +492,4 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      * @return this dataset
      */
     Dataset<K, V> write(Output<? super K, ? super V> sink, Function1<? super V, String> directory);
-
-    // Earlier names
-
-    /**
-     * The earlier name of {@link #union}.
-     *
-     * @deprecated use {@link #union}
-     */
-    @Deprecated
-    @Override
-    default Dataset<K, V> and(Dataset<K, V> other) {
-        return union(other);
-    }
-
-    /**
-     * Returns this dataset.
-     *
-     * @deprecated records can be written or grouped as they were read
-     */
-    @Deprecated
-    @Override
-    default Dataset<K, V> asIs() {
-        return this;
-    }
 }

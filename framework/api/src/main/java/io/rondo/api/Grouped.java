@@ -8,14 +8,12 @@ import java.util.List;
  * each group. Each choice is made at most once; a second one, or one that contradicts an earlier one, is refused with
  * an {@link IllegalPlan}. Immutable, as {@link Dataset}.
  */
-@SuppressWarnings("deprecation") // programs may still name the earlier type
 @DoNotImplement
-public interface Grouped<K, V> extends Shuffled<K, V> {
+public interface Grouped<K, V> {
 
     // How groups are formed
 
     /** Groups by the first components of the key only; see {@link Dataset#groupBy}. */
-    @Override
     Grouped<K, V> groupBy(String... components);
 
     // Ordering functions have a type parameter, because Java keeps no result type for a wildcard.
@@ -27,15 +25,12 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
     <O> Grouped<K, V> sortedByDescending(Function1<? super V, O> order);
 
     /** Like {@link #sortedBy}, by several functions; see {@link Dataset#orderBy}. */
-    default Grouped<K, V> orderBy(SortOrder<? super V> order) {
-        throw LaterSteps.missing(this, "orderBy");
-    }
+    Grouped<K, V> orderBy(SortOrder<? super V> order);
 
     /** Cuts each sorted group between two neighbouring values that pass the test. The parts are groups with one key. */
     Grouped<K, V> splitWhen(Function2<? super V, ? super V, Boolean> between);
 
     /** Folds the values of equal keys into one on their way to the reducer, so that fewer of them travel. */
-    @Override
     Grouped<K, V> combine(Combiner<V> combiner);
 
     /**
@@ -48,24 +43,19 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
      * <p>A {@link Combiner} such as {@code Long::sum} is faster.
      *
      * <p>This step is not an overload of {@code combine}, because Scala takes a method for a function only where a step has
-     * no overload. Released programs with {@code combine(plus)} would not compile.
+     * no overload. There, {@code combine(plus)} would not compile.
      *
      * @param type a class with a constructor without parameters; each attempt of a task creates its own instance
      */
-    default Grouped<K, V> combineWith(Class<? extends Reducer<? super K, V, K, V>> type) {
-        throw LaterSteps.missing(this, "combineWith");
-    }
+    Grouped<K, V> combineWith(Class<? extends Reducer<? super K, V, K, V>> type);
 
     /**
      * Like {@link #combineWith(Class)}, with a reducer whose constructor has parameters. Create it in {@code define}, which
      * each attempt of a task runs, so that each has its own.
      */
-    default Grouped<K, V> combineWith(Reducer<? super K, V, K, V> reducer) {
-        throw LaterSteps.missing(this, "combineWith");
-    }
+    Grouped<K, V> combineWith(Reducer<? super K, V, K, V> reducer);
 
     /** Chooses the reducer of each key. Without it, keys are spread by their hash. */
-    @Override
     Grouped<K, V> partitionBy(Partitioner<K> partitioner);
 
     /**
@@ -74,7 +64,6 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
      *
      * @param count 1 or more
      */
-    @Override
     Grouped<K, V> reducers(int count);
 
     // What becomes of each group
@@ -110,10 +99,8 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
      *         .aggregate(List.of(total, buyers), (shop, of) -> new Report(shop, of.get(total), of.get(buyers)));
      * }</pre>
      */
-    default <R> Dataset<K, R> aggregate(
-            List<? extends Aggregate<? super V, ?>> aggregates, Function2<? super K, Aggregated, R> result) {
-        throw LaterSteps.missing(this, "aggregate");
-    }
+    <R> Dataset<K, R> aggregate(
+            List<? extends Aggregate<? super V, ?>> aggregates, Function2<? super K, Aggregated, R> result);
 
     /** The values of each group with the largest results of the function; see {@link Dataset#top}. */
     <O> Dataset<K, V> top(int count, Function1<? super V, O> order);
@@ -132,35 +119,25 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
      * of tasks. The same holds for {@code lag} and {@code running}. To get the same results in every run, end the order
      * with a unique component, such as an id.
      */
-    default <R> Dataset<K, R> rowNumber(Function2<? super V, Long, R> result) {
-        throw LaterSteps.missing(this, "rowNumber");
-    }
+    <R> Dataset<K, R> rowNumber(Function2<? super V, Long, R> result);
 
     /**
      * Like {@link #rowNumber}, but values that sort alike have the place of the first of them: 1, 2, 2, 4.
      */
-    default <R> Dataset<K, R> rank(Function2<? super V, Long, R> result) {
-        throw LaterSteps.missing(this, "rank");
-    }
+    <R> Dataset<K, R> rank(Function2<? super V, Long, R> result);
 
     /** Like {@link #rank}, without gaps: 1, 2, 2, 3. */
-    default <R> Dataset<K, R> denseRank(Function2<? super V, Long, R> result) {
-        throw LaterSteps.missing(this, "denseRank");
-    }
+    <R> Dataset<K, R> denseRank(Function2<? super V, Long, R> result);
 
     /**
      * A result for each value of a sorted group and an earlier one, or null if there is none.
      *
      * @param distance 1 for the value just before, or more; this many values must fit into a task's memory
      */
-    default <R> Dataset<K, R> lag(int distance, Function2<? super V, ? super V, R> result) {
-        throw LaterSteps.missing(this, "lag");
-    }
+    <R> Dataset<K, R> lag(int distance, Function2<? super V, ? super V, R> result);
 
     /** Like {@link #lag}, with a later value: a distance of 1 gives the next one. */
-    default <R> Dataset<K, R> lead(int distance, Function2<? super V, ? super V, R> result) {
-        throw LaterSteps.missing(this, "lead");
-    }
+    <R> Dataset<K, R> lead(int distance, Function2<? super V, ? super V, R> result);
 
     /**
      * A result for each value of a sorted group and the aggregate of all values up to and including it, such as a
@@ -168,9 +145,7 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
      *
      * @param aggregate any but a percentile or an exact distinct count; {@link Aggregates#fold} makes one of your own
      */
-    default <A, R> Dataset<K, R> running(Aggregate<V, A> aggregate, Function2<? super V, ? super A, R> result) {
-        throw LaterSteps.missing(this, "running");
-    }
+    <A, R> Dataset<K, R> running(Aggregate<V, A> aggregate, Function2<? super V, ? super A, R> result);
 
     /**
      * A result for each value of a group and one of the {@link Windows}.
@@ -179,9 +154,7 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
      * sales.groupBy(Sale::shop).window(total(sum(Sale::amount)), (sale, all) -> sale.amount() / all);
      * }</pre>
      */
-    default <A, R> Dataset<K, R> window(Window<V, A> window, Function2<? super V, ? super A, R> result) {
-        throw LaterSteps.missing(this, "window");
-    }
+    <A, R> Dataset<K, R> window(Window<V, A> window, Function2<? super V, ? super A, R> result);
 
     /**
      * A result for each value of a group and any number of {@link Windows}, which are found in one pass.
@@ -193,13 +166,10 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
      *         .window(List.of(week, next), (sale, of) -> new Trend(sale.day(), of.get(week), of.get(next)));
      * }</pre>
      */
-    default <R> Dataset<K, R> window(
-            List<? extends Window<? super V, ?>> windows, Function2<? super V, Windowed, R> result) {
-        throw LaterSteps.missing(this, "window");
-    }
+    <R> Dataset<K, R> window(
+            List<? extends Window<? super V, ?>> windows, Function2<? super V, Windowed, R> result);
 
     /** One record for each key, whose value is all values of the key folded into one. No value may be null. */
-    @Override
     Dataset<K, V> fold(Combiner<V> fold);
 
     /**
@@ -208,11 +178,9 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
      * @param type a class that names the types of its keys and values, and has a constructor without parameters; each
      *     attempt of a task creates its own instance
      */
-    @Override
     <K2, V2> Dataset<K2, V2> reduce(Class<? extends Reducer<? super K, V, K2, V2>> type);
 
     /** Reduces each group with a lambda, or with a reducer whose constructor has parameters. */
-    @Override
     <K2, V2> Dataset<K2, V2> reduce(Reducer<? super K, V, K2, V2> reducer);
 
     /** Reduces each group with a reducer that emits these types. A lambda needs them if a shuffle or a schema follows. */
@@ -221,7 +189,9 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
     /** The records as they are, group after group. */
     Dataset<K, V> records();
 
+    /** The records as they are, in the order of their keys from the first part file to the last; see {@link Dataset#sorted}. */
+    Dataset<K, V> sorted();
+
     /** Writes the records as they are, sorted by key within each part file; see {@link Dataset#write}. */
-    @Override
     Dataset<K, V> write(Destination<? super K, ? super V> sink);
 }

@@ -3,10 +3,7 @@ package io.rondo.api;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.Origin;
 import io.rondo.plan.compress.Compressions;
-import io.rondo.plan.format.GeneratedRecords;
-import io.rondo.plan.format.RangeSource;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Files in a format, for a plan to read.
@@ -78,43 +75,6 @@ public record Input<K, V>(
             throw new IllegalPlan("incremental repeats an earlier choice. Leave out one of the two.");
         }
         return new Input<>(paths, format, keyType, valueType, compression, path);
-    }
-
-    /**
-     * Files, or with a range the records that the format makes of its numbers. The format then gets no file, and
-     * slices whose start and length count numbers.
-     *
-     * @deprecated leave out the empty range; for generated records, map {@link Range#of} or implement a
-     *     {@link io.rondo.api.io.Source}
-     */
-    @Deprecated
-    public Input(
-            List<String> paths, InputFormat<K, V> format, Class<K> keyType, Class<V> valueType, Optional<Range> range) {
-        this(
-                paths,
-                range.isEmpty()
-                        ? format
-                        : new GeneratedRecords<>(
-                                new RangeSource(
-                                        range.get().records(), range.get().tasks()),
-                                format,
-                                keyType,
-                                valueType),
-                keyType,
-                valueType);
-    }
-
-    /**
-     * The range that the constructor was given.
-     *
-     * @deprecated see that constructor
-     */
-    @Deprecated
-    public Optional<Range> range() {
-        return format instanceof GeneratedRecords<K, V> generated
-                ? Optional.of(new Range(
-                        generated.numbers().records(), generated.numbers().tasks()))
-                : Optional.empty();
     }
 
     @Override

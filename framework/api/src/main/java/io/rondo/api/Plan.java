@@ -50,9 +50,7 @@ public interface Plan {
      * only logged, is read under a condition, or gives only a year or a month, the job gets a notice, which
      * {@code --fail-on-warning} lets pass.
      */
-    default Instant startTime() {
-        throw LaterSteps.missing(this, "startTime");
-    }
+    Instant startTime();
 
     /**
      * The records of a source, such as {@link Text#lines}.
@@ -67,9 +65,7 @@ public interface Plan {
      *
      * @param values may have nulls
      */
-    default <V> Dataset<Long, V> createDataset(List<? extends V> values, Class<V> type) {
-        throw LaterSteps.missing(this, "createDataset");
-    }
+    <V> Dataset<Long, V> createDataset(List<? extends V> values, Class<V> type);
 
     /**
      * The rows of files in CSV, JSON, Avro, Parquet, ORC or Excel, with the bad ones set aside: those with a wrong shape,
@@ -79,9 +75,7 @@ public interface Plan {
      *
      * @throws IllegalPlan if the input has another format
      */
-    default <K, V> WithRejects<K, V> readWithRejects(Input<K, V> rows, RejectLimit limit) {
-        throw LaterSteps.missing(this, "readWithRejects");
-    }
+    <K, V> WithRejects<K, V> readWithRejects(Input<K, V> rows, RejectLimit limit);
 
     /**
      * Adds an output that mappers or reducers write to by name, see {@link TaskContext#output}. It is committed
@@ -94,24 +88,4 @@ public interface Plan {
 
     /** A counter for use in lambdas, on the task's thread; see {@link TaskContext#counter}. */
     Counter counter(String group, String name);
-
-    /**
-     * What {@link #name} was given; null before.
-     *
-     * @deprecated keep it in a variable
-     */
-    @Deprecated
-    default String givenName() {
-        throw LaterSteps.missing(this, "givenName");
-    }
-
-    /**
-     * What {@link #speculation(boolean)} was given; true before.
-     *
-     * @deprecated keep it in a variable
-     */
-    @Deprecated
-    default boolean speculation() {
-        throw LaterSteps.missing(this, "speculation");
-    }
 }

@@ -12,7 +12,5 @@ public interface RowWriting<K, V> {
      * @param components those by whose values the rows go to directories, as in {@code country=NL}; usually none
      * @throws IllegalPlan if the values are no such rows, or lack one of the components
      */
-    default Dataset<K, V> write(Output<? super K, Record> rows, String... components) {
-        throw LaterSteps.missing(this, "write");
-    }
+    Dataset<K, V> write(Output<? super K, Record> rows, String... components);
 }

@@ -192,7 +192,7 @@ final class ApiSurface {
                     && components.size() == type.getRecordComponents().length
                     && components.size() == constructor.getParameterCount();
             if (type.isRecord() && components.size() == constructor.getParameterCount()) {
-                // A record may get further components, if it keeps the constructor without them.
+                // A further component breaks no caller while a constructor without it exists.
                 state(
                         canonical,
                         components.stream()
@@ -247,6 +247,7 @@ final class ApiSurface {
         /** Whether another line has the method: that of a record's components, of an enum, or of a supertype. */
         private boolean goesWithoutSaying(Method method) {
             if (type.isRecord()
+                    && Arrays.stream(type.getDeclaredConstructors()).anyMatch(this::isReachable)
                     && Arrays.stream(type.getRecordComponents())
                             .anyMatch(component -> component.getAccessor().equals(method))) {
                 return true;

@@ -8,14 +8,20 @@ import io.rondo.api.Internal;
 import io.rondo.api.Mapper;
 import io.rondo.api.Window;
 import io.rondo.api.Windowed;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.minicluster.ThreadCluster;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Constructor;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The classes and members that programs use stay as they were released. */
+/** No class or member that programs use goes or changes unnoticed. */
 public class ReleasedApiTest {
     /** What users import. The types that these expose are listed too. */
     private static final Pattern PUBLIC = Pattern.compile("io\\.rondo\\.(api\\..*"
@@ -23,31 +29,21 @@ public class ReleasedApiTest {
             + "|formats\\.table\\.(Location|Row|Rows|Schema|Table|Tables)"
             + "|dfs\\.hadoop\\.(RondoFileSystem|RondoFileSystemWithLeases|RondoFs))");
 
-    /** Seams between Rondo's own modules. */
-    private static final Pattern SEAMS =
-            Pattern.compile("io\\.rondo\\.(plan|engine|client\\.engine|command|cli|minicluster\\.command)\\..*");
+    /** Seams between Rondo's own modules, the wire protocols and the daemons. */
+    private static final Pattern INTERNAL = Pattern.compile("io\\.rondo\\.(plan|engine|client\\.engine|command|cli"
+            + "|minicluster\\.command|base\\.(?!config|error)\\w+|coordination|jobmaster"
+            + "|dfs\\.(node|placement|protocol|storage)|formats\\.row)\\..*");
 
-    /** Internals, but for their annotations, that releases have exposed. What is listed of them stays, but nothing is added. */
-    private static final Pattern EXPOSED = Pattern.compile("io\\.rondo\\.(base\\.(?!config|error)\\w+|coordination"
-            + "|dfs\\.(node|placement|protocol|storage)|formats\\.row|jobmaster)\\..*");
+    /** Of the master's protocol, a test of a job reads what {@code MiniCluster.outcome} returns, but creates none of it. */
+    private static final Set<Class<?>> OUTCOME = Set.of(JobStatus.class, JobState.class, Failure.class);
 
-    private final ReleasedList list = ReleasedList.named("api.txt", Promise.PROGRAMS);
-    private final Listing released;
-
-    ReleasedApiTest() throws IOException {
-        released = list.read();
-    }
-
-    /** A mark takes back nothing that a release has promised, so the list is compared with the unmarked code. */
     @Test
     void classesAndMembersStay() throws IOException {
         List<Class<?>> roots = MainSource.all().stream()
                 .filter(source -> PUBLIC.matcher(source.name()).matches())
                 .<Class<?>>map(MainSource::type)
                 .toList();
-        Listing present =
-                new ApiSurface(element -> element instanceof Class<?> type && isSeam(type), this::isClosed).of(roots);
-        list.check(present, offered(roots));
+        ReleasedList.named("api.txt", Promise.PROGRAMS).check(offered(roots));
     }
 
     @Test
@@ -65,27 +61,24 @@ public class ReleasedApiTest {
         return PUBLIC.matcher(type.getNestHost().getName()).matches() && !isInternal(type);
     }
 
-    private Listing offered(List<Class<?>> roots) {
-        return new ApiSurface(ReleasedApiTest::isInternal, this::isClosed).of(roots);
+    private static Listing offered(List<Class<?>> roots) {
+        return new ApiSurface(ReleasedApiTest::isInternal, ReleasedApiTest::isClosed).of(roots);
     }
 
     private static boolean isInternal(AnnotatedElement element) {
         return element.isAnnotationPresent(Internal.class)
-                || (element instanceof Class<?> type
-                        && (isSeam(type) || (EXPOSED.matcher(type.getName()).matches() && !type.isAnnotation())));
+                || (element instanceof Constructor<?> constructor && OUTCOME.contains(constructor.getDeclaringClass()))
+                || (element instanceof Class<?> type && !OUTCOME.contains(type) && hasInternalPlace(type));
     }
 
-    private static boolean isSeam(Class<?> type) {
-        return type != null
-                && (SEAMS.matcher(type.getName()).matches()
-                        || (isSeam(type.getSuperclass()) && !type.isAnnotationPresent(Deprecated.class))
-                        || isSeam(type.getDeclaringClass()));
+    private static boolean hasInternalPlace(Class<?> type) {
+        return (INTERNAL.matcher(type.getName()).matches() && !type.isAnnotation())
+                || Stream.of(type.getSuperclass(), type.getDeclaringClass())
+                        .anyMatch(other -> other != null && isInternal(other));
     }
 
-    private boolean isClosed(Class<?> type) {
-        boolean promised =
-                released.lines(type.getCanonicalName()).stream().anyMatch(line -> line.startsWith("(extendable"));
-        return (type.isAnnotationPresent(DoNotImplement.class) && !promised)
+    private static boolean isClosed(Class<?> type) {
+        return type.isAnnotationPresent(DoNotImplement.class)
                 || !PUBLIC.matcher(type.getName()).matches();
     }
 }

@@ -29,16 +29,7 @@ public record ReleasedList(Path file, Promise promise) {
     }
 
     public void check(Listing present) throws IOException {
-        check(present, present);
-    }
-
-    /** @param offered the part of what is present that the next release promises */
-    void check(Listing present, Listing offered) throws IOException {
-        check(present, offered, Boolean.getBoolean(APPEND));
-    }
-
-    void check(Listing present, boolean append) throws IOException {
-        check(present, present, append);
+        check(present, Boolean.getBoolean(APPEND));
     }
 
     /**
@@ -46,13 +37,13 @@ public record ReleasedList(Path file, Promise promise) {
      *
      * @param append whether to add what is not listed, in place of failing. A break fails all the same.
      */
-    private void check(Listing present, Listing offered, boolean append) throws IOException {
+    void check(Listing present, boolean append) throws IOException {
         Listing released = read();
         List<String> breaks = promise.breaks(released, present);
         if (!breaks.isEmpty()) {
             fail(promise.text() + " The code differs from " + file + ":\n" + String.join("\n", breaks));
         }
-        List<String> additions = addNew(offered, released);
+        List<String> additions = addNew(present, released);
         if (additions.isEmpty()) {
             return;
         }

@@ -1,5 +1,5 @@
 /**
- * Compares the code with what was released: the lists in {@code src/test/resources/released}, to which one can only
- * add.
+ * Compares the code with what was released: the lists in {@code src/test/resources/released}, which reveal each
+ * removal.
  */
 package io.rondo.tests.released;

@@ -154,9 +154,10 @@ class SqlStepsTest {
         @Override
         public void define(Plan plan, Args args) {
             var sorted = numbers(plan, 4).keyBy(n -> n % 2).sortedByDescending(n -> n);
-            (args.get(1).equals("byKey") ? sorted.map(n -> n).byKey() : sorted.keyBy(n -> n % 2))
-                    .reducers(1)
-                    .write(Text.values(args.get(0)));
+            var groups = args.get(1).equals("byKey")
+                    ? sorted.map(n -> n).byKey().reducers(1)
+                    : sorted.keyBy(n -> n % 2).reducers(1);
+            groups.write(Text.values(args.get(0)));
         }
     }
 

@@ -17,21 +17,9 @@ public interface InputFormat<K, V> {
     /**
      * Reads the records that begin in a slice of a file. Slices of one file lie side by side, and each record must be
      * read in one of them. Called in a task, once for each slice, and on the client where a sample is needed. The
-     * reader closes the file. Every format must implement this method.
+     * reader closes the file.
      */
-    default RecordReader<K, V> open(InputFile file, FileSlice slice) throws IOException {
-        return open(new EarlierFiles.In(file, this), slice);
-    }
-
-    /**
-     * The earlier form of {@link #open(InputFile, FileSlice)}, which a format may implement in its place.
-     *
-     * @deprecated use {@link #open(InputFile, FileSlice)}
-     */
-    @Deprecated
-    default RecordReader<K, V> open(Readable file, FileSlice slice) throws IOException {
-        return open(EarlierFiles.current(file, this), slice);
-    }
+    RecordReader<K, V> open(InputFile file, FileSlice slice) throws IOException;
 
     /**
      * A format that reads the same records with a {@link ByteView} of its bytes in place of each key and value that is

@@ -7,23 +7,8 @@ import java.util.Optional;
 
 /** How records are written to a file. For a format of your own, give it to an {@link io.rondo.api.Output}. */
 public interface OutputFormat<K, V> {
-    /**
-     * Begins a file. Called in a task, once for each part file. The writer closes the file. Every format must implement
-     * this method.
-     */
-    default RecordWriter<K, V> open(OutputFile file) throws IOException {
-        return open(new EarlierFiles.Out(file, this));
-    }
-
-    /**
-     * The earlier form of {@link #open(OutputFile)}, which a format may implement in its place.
-     *
-     * @deprecated use {@link #open(OutputFile)}
-     */
-    @Deprecated
-    default RecordWriter<K, V> open(Writable file) throws IOException {
-        return open(EarlierFiles.current(file, this));
-    }
+    /** Begins a file. Called in a task, once for each part file. The writer closes the file. */
+    RecordWriter<K, V> open(OutputFile file) throws IOException;
 
     /** Names the format and its parameters. Client and tasks compare it, to make sure that they run the same plan. */
     String name();

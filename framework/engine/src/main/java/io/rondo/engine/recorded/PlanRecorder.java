@@ -30,7 +30,6 @@ import io.rondo.engine.recorded.graph.TaskBinding;
 import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.engine.recorded.reject.RejectingSource;
 import io.rondo.engine.recorded.reject.TappedInput;
-import io.rondo.plan.format.GeneratedRecords;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -98,18 +97,6 @@ final class PlanRecorder implements Plan {
         Refusals.refuseRepeated(speculation.isPresent(), "speculation", "Leave out one of the two.");
         speculation = Optional.of(allowed);
         return this;
-    }
-
-    @Deprecated
-    @Override
-    public String givenName() {
-        return name.orElse(null);
-    }
-
-    @Deprecated
-    @Override
-    public boolean speculation() {
-        return speculation.orElse(true);
     }
 
     @Override
@@ -181,9 +168,6 @@ final class PlanRecorder implements Plan {
         if (!(source instanceof Input<?, ?> files)) {
             throw new IllegalPlan(
                     source.name() + " cannot be read. Implement Source, or make an Input with a format of your own.");
-        }
-        if (files.format() instanceof GeneratedRecords<?, ?> generated) {
-            return new InputPlan<>(generated);
         }
         if (files.paths().isEmpty()) {
             throw new IllegalPlan("An input names no path. Give at least one.");

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 
 /** A dataset that adds the program's steps to its plan. Immutable. */
 @SuppressWarnings("unchecked") // the plan holds records as objects; the API's signatures have checked their types
-final class RecordedDataset<K, V> implements Dataset<K, V>, ShuffleGetters<K, V> {
+final class RecordedDataset<K, V> implements Dataset<K, V> {
     private final Flow flow;
     private final LastShuffle last;
 
@@ -65,19 +65,6 @@ final class RecordedDataset<K, V> implements Dataset<K, V>, ShuffleGetters<K, V>
 
     RecordedDataset(Flow flow) {
         this(flow, null);
-    }
-
-    @Override
-    public StepTypes recordTypes() {
-        return flow.types();
-    }
-
-    @Override
-    public Grouping choices() {
-        if (last instanceof LastShuffle.ByKey shuffle) {
-            return shuffle.grouping();
-        }
-        return last instanceof LastShuffle.OfGroups shuffle ? shuffle.grouping() : Grouping.NONE;
     }
 
     /** Marks this dataset as used. */

@@ -34,7 +34,7 @@ import java.util.function.Supplier;
  * Groups that collect the program's choices, and add steps to its plan when it says what becomes of them. Immutable.
  */
 @SuppressWarnings("unchecked") // as in RecordedDataset
-final class RecordedGroups<K, V> implements Grouped<K, V>, ShuffleGetters<K, V> {
+final class RecordedGroups<K, V> implements Grouped<K, V> {
     private final String verb;
     private final GroupSteps steps;
     private final Grouping grouping;
@@ -46,16 +46,6 @@ final class RecordedGroups<K, V> implements Grouped<K, V>, ShuffleGetters<K, V> 
         this.grouping = steps.grouping();
         this.input = steps.input();
         input.plan().looseEnds().add(this, verb);
-    }
-
-    @Override
-    public StepTypes recordTypes() {
-        return input.types();
-    }
-
-    @Override
-    public Grouping choices() {
-        return grouping;
     }
 
     /** Marks these groups as used. */

@@ -190,10 +190,6 @@ public final class Codecs {
 
             return (Codec<T>) registered.get().around(find(registered.get().stored(), use, within));
         }
-        Optional<Codec<T>> provided = ProvidedCodec.of((Class<T>) raw);
-        if (provided.isPresent()) {
-            return provided.get();
-        }
         ScalaTypes.refuseUnsupported(type, use.isKey());
         if (use.isKey() && raw == Currency.class) {
             return (Codec<T>) ScalarCodecs.currency();

@@ -8,7 +8,9 @@ import io.rondo.api.Program;
 import io.rondo.api.SaveMode;
 import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
+import io.rondo.api.io.RecordReader;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.engine.data.disk.LocalStorage;
@@ -36,6 +38,11 @@ class FewerTasksTest {
     record Sale(long shop) {}
 
     private static final InputFormat<Long, Sale> UNREAD = new InputFormat<>() {
+        @Override
+        public RecordReader<Long, Sale> open(InputFile file, FileSlice slice) {
+            throw new AssertionError("planning reads no file");
+        }
+
         @Override
         public boolean splittable() {
             return true;

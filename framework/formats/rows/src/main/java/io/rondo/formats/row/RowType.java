@@ -186,11 +186,6 @@ public final class RowType<R> implements ColumnType {
         return javaClass;
     }
 
-    /** Whether a component is an Optional. Its field has the type within, and null stands for an empty one. */
-    public boolean hasOptionals() {
-        return !wrapped.isEmpty();
-    }
-
     /** Whether a component has another type than its field: an Optional, a Date, or a class with a registered codec. */
     public boolean converts() {
         return converts;

@@ -54,9 +54,7 @@ public interface Tables {
      *
      * @since 0.7.0
      */
-    default Sink<Object, Row> replaceRows(Table table) {
-        throw new UnsupportedOperationException(this + " cannot replace only the rows of a table.");
-    }
+    Sink<Object, Row> replaceRows(Table table);
 
     /**
      * The same tables, with rules for how their sinks interpret times and text.
