@@ -76,6 +76,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.apache.parquet</groupId>
+      <artifactId>parquet-hadoop</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-jobmaster-client</artifactId>
       <scope>test</scope>

@@ -2,7 +2,7 @@
 # Finishes the Maven repository that the profile release has filled, for the archive or for a clone.
 #
 # Maven keeps the jars of a release for ever, and a clone's jars change with each commit. So a clone serves them only as a
-# snapshot. Both also serve them as the snapshots that projects from earlier releases ask for. These are copies, because
+# snapshot. Both also serve them as the snapshot that the last release's guide asks for. These are copies, because
 # Gradle does not follow a relocation to another version.
 set -euo pipefail
 export LC_ALL=C
@@ -11,7 +11,7 @@ repository=$2 # its directory
 version=$3    # that of Rondo's poms
 time=$4       # as in 2025-01-01T00:00:00Z
 
-earlier_snapshots=(0.1.0-SNAPSHOT 0.4.0-SNAPSHOT 0.5.0-SNAPSHOT 0.6.0-SNAPSHOT)
+released_snapshot=0.7.0-SNAPSHOT
 
 sha1() { # file
   if command -v sha1sum >/dev/null; then sha1sum; else shasum; fi <"$1" | cut -d ' ' -f 1
@@ -55,7 +55,7 @@ END
 cd "$repository/io/rondo"
 for artifact in *; do
   rm -f "$artifact"/maven-metadata.xml* # a list of versions, with the time of the build
-  for snapshot in "${earlier_snapshots[@]}"; do copy_as "$artifact" "$snapshot"; done
+  copy_as "$artifact" "$released_snapshot"
   if [[ $kind == clone && $version != *-SNAPSHOT ]]; then
     copy_as "$artifact" "$version-SNAPSHOT"
     rm -r "${artifact:?}/$version"

@@ -48,9 +48,9 @@
       <artifactId>parquet-format-structures</artifactId>
     </dependency>
     <dependency>
-      <!-- Released programs compile and run with it. Rondo uses it only in tests. -->
       <groupId>org.apache.parquet</groupId>
       <artifactId>parquet-hadoop</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>

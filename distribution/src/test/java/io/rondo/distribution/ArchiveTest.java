@@ -145,7 +145,7 @@ class ArchiveTest {
 
     @Test
     void itsRepositoryAlsoServesProjectsOfEarlierReleases() throws Exception {
-        assertPrints("-authors.jar", "ls '../my rondo'/lib/repository/io/rondo/rondo-api/0.1.0-SNAPSHOT");
+        assertPrints("-authors.jar", "ls '../my rondo'/lib/repository/io/rondo/rondo-api/0.7.0-SNAPSHOT");
     }
 
     @Test
@@ -210,25 +210,6 @@ class ArchiveTest {
     }
 
     /** Libraries given with --libjars share the job's loader, as those in a fat jar do. */
-    @Test
-    void aJobFindsParquetHadoop() throws Exception {
-        assertPrints("PAR1", """
-                cat >Magic.java <<'END'
-                import io.rondo.api.*;
-                import org.apache.parquet.hadoop.ParquetFileWriter;
-                public class Magic implements Program {
-                    public void define(Plan plan, Args args) {
-                        plan.read(Range.of(1, 1))
-                                .map((Long row, Void none, Emitter<Long, String> out) ->
-                                        out.emit(row, new String(ParquetFileWriter.MAGIC)), Long.class, String.class)
-                                .write(Text.values("magic"));
-                    }
-                }
-                END
-                submit Magic.java && cat magic/part-*
-                """);
-    }
-
     @Test
     void aJobKeepsItsOwnIcebergAvroJacksonAndDriver() throws Exception {
         Files.writeString(directory.resolve("home/Lake.java"), """

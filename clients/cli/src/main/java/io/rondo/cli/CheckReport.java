@@ -124,16 +124,6 @@ final class CheckReport {
                                         + " behind.\n  Check that the node runs and can write to its disk. The namespace leader's log has the reason."));
             }
         }
-        if (ring.nodes().stream()
-                        .allMatch(node -> node.hasReported() && node.health().copyLagMillis() == null)
-                && !ring.nodes().isEmpty()) {
-            ofStore.add(
-                    new Problem(
-                            Cause.LAGGING_COPY,
-                            "",
-                            List.of(),
-                            "The namespace leader is of an earlier release, so no node has a current copy of the namespace.\n  Upgrade it, and keep using bin/ring export until then."));
-        }
         if (ring.hasLostChunks()) {
             ofStore.add(new Problem(
                     Cause.LOST_CHUNKS,
@@ -267,7 +257,7 @@ final class CheckReport {
                             "",
                             List.of(title(daemon)),
                             "No result came from " + title(daemon)
-                                    + ".\n  It has just stopped, reaches no master, or is of an earlier release. Run bin/check on its host, with its settings."));
+                                    + ".\n  It has just stopped, or reaches no master. Run bin/check on its host, with its settings."));
         }
         for (Target target : shared) {
             problems.add(new Problem(

@@ -184,7 +184,7 @@ class FreshCloneTest {
                 others.strip(),
                 "JobDriver prints its verdicts, and the engine logs nothing");
 
-        String ofAnEarlierRelease = succeed(project, "./mvnw -B test -Drondo.version=0.1.0-SNAPSHOT");
+        String ofAnEarlierRelease = succeed(project, "./mvnw -B test -Drondo.version=0.7.0-SNAPSHOT");
         assertTrue(ofAnEarlierRelease.contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0"), ofAnEarlierRelease);
 
         succeed(project, "mvn -B -q dependency:build-classpath -DincludeScope=compile -Dmdep.outputFile=seen");

@@ -81,11 +81,11 @@ class NewJobTest {
     @Test
     void onlyTheArchiveServesTheReleaseWhichMavenKeepsForEver() throws Exception {
         assertEquals(
-                List.of("0.1.0-SNAPSHOT", "0.4.0-SNAPSHOT", "0.5.0-SNAPSHOT", "0.6.0-SNAPSHOT", "7.0"),
+                List.of("0.7.0-SNAPSHOT", "7.0"),
                 names(repository("archive", "classes")));
         Path ofClone = repository("clone", "classes");
         assertEquals(
-                List.of("0.1.0-SNAPSHOT", "0.4.0-SNAPSHOT", "0.5.0-SNAPSHOT", "0.6.0-SNAPSHOT", "7.0-SNAPSHOT"),
+                List.of("0.7.0-SNAPSHOT", "7.0-SNAPSHOT"),
                 names(ofClone));
         assertEquals(
                 "<version>7.0-SNAPSHOT</version>\n<version>7.0</version>\n",
@@ -94,8 +94,8 @@ class NewJobTest {
 
     @Test
     void aSnapshotChangesItsNameExactlyWhenItsContentChanges() throws Exception {
-        List<String> first = names(repository("archive", "classes").resolve("0.1.0-SNAPSHOT"));
-        assertEquals(first, names(repository("archive", "classes").resolve("0.1.0-SNAPSHOT")));
-        assertNotEquals(first, names(repository("archive", "other classes").resolve("0.1.0-SNAPSHOT")));
+        List<String> first = names(repository("archive", "classes").resolve("0.7.0-SNAPSHOT"));
+        assertEquals(first, names(repository("archive", "classes").resolve("0.7.0-SNAPSHOT")));
+        assertNotEquals(first, names(repository("archive", "other classes").resolve("0.7.0-SNAPSHOT")));
     }
 }

@@ -23,7 +23,7 @@ public record Progress(List<StageProgress> stages, Map<String, Long> counters, b
     public record StageProgress(String name, int done, int running, int tasks) {}
 
     static Progress of(JobStatus status) {
-        Stream<StageProgress> stages = status.stages().isEmpty() // masters of earlier versions name none
+        Stream<StageProgress> stages = status.stages().isEmpty() // old jobs in the history name none
                 ? Stream.of(stage("map", status.maps()), stage("reduce", status.reduces()))
                 : status.stages().stream()
                         .filter(stage -> !stage.skipped())

@@ -195,7 +195,6 @@ class WebServerTest {
         String listed = get("/webhdfs/v1/data?op=liststatus&user.name=somebody").text();
         assertTrue(listed.startsWith("{\"FileStatuses\":{\"FileStatus\":["), listed);
         assertTrue(listed.contains("\"pathSuffix\":\"words.txt\""), listed);
-        assertTrue(get("/files/data", "Accept: application/json").text().equals(listed));
         assertEquals(
                 "two",
                 get("/webhdfs/v1/data/words.txt?op=OPEN&offset=4&length=3").text());

@@ -106,7 +106,7 @@ final class WebHdfs {
                 + ",\"type\":\"" + (file ? "FILE" : "DIRECTORY") + "\"}";
     }
 
-    HttpReply list(String path) {
+    private HttpReply list(String path) {
         boolean directory = status(path).directory();
         return json(statuses(children(path).stream(), directory));
     }

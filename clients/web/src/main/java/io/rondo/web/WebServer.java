@@ -154,24 +154,18 @@ public final class WebServer implements AutoCloseable {
 
     private HttpReply route(WebRequest request, ClusterClients cluster) throws IOException {
         String path = request.path();
-        WebHdfs webHdfs = new WebHdfs(cluster.store(), cluster.namespace());
-
         if (isBelow(path, WEBHDFS)) {
             return "GETDELEGATIONTOKEN".equalsIgnoreCase(request.query().get("op"))
                     ? WebHdfs.token(visitors.delegate(request.sent()))
-                    : webHdfs.answer(inStore(path, WEBHDFS), request.query(), request.url(scheme));
+                    : new WebHdfs(cluster.store(), cluster.namespace()).answer(inStore(path, WEBHDFS), request.query(), request.url(scheme));
         }
         if (isBelow(path, FilePages.ROOT)) {
-            String file = inStore(path, FilePages.ROOT);
-            String accept = request.header("Accept");
-            return accept != null && accept.startsWith("application/json")
-                    ? webHdfs.list(file)
-                    : new FilePages(cluster.store())
-                            .answer(
-                                    file,
-                                    new Parameters(request.query()),
-                                    request.header("Range"),
-                                    request.header("If-Range"));
+            return new FilePages(cluster.store())
+                    .answer(
+                            inStore(path, FilePages.ROOT),
+                            new Parameters(request.query()),
+                            request.header("Range"),
+                            request.header("If-Range"));
         }
         return Routes.page(WebPath.names(path), new Parameters(request.query()), cluster)
                 .orElseThrow(() -> HttpError.missing("There is no such page."))

@@ -121,10 +121,8 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
 
     @Override
     public List<TrackedSource.Column> columns() throws Exception {
-        return ConnectorRefusal.atSubmission(() -> {
-            all.requireReachable();
-            return call(session -> columns(all.begin(session, "")));
-        });
+                all.requireReachable();
+        return call(session -> columns(all.begin(session, "")));
     }
 
     private List<TrackedSource.Column> columns(Relation relation) throws SQLException {
@@ -213,7 +211,7 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
 
     private <T> T call(Link.Work<T> work) throws Exception {
         try (Link link = new Link(all.database())) {
-            return ConnectorRefusal.atSubmission(() -> link.call(work));
+            return link.call(work);
         }
     }
 

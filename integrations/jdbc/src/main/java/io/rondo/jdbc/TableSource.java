@@ -61,10 +61,6 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
 
     @Override
     public List<Split> splits(long length) throws Exception {
-        return ConnectorRefusal.atSubmission(() -> findSplits(length));
-    }
-
-    private List<Split> findSplits(long length) throws Exception {
         requireReachable();
         awaitMigration();
         String snapshot = database.snapshot().isPresent()

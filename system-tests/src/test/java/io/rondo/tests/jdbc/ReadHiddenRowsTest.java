@@ -1,6 +1,7 @@
 package io.rondo.tests.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -123,7 +124,7 @@ class ReadHiddenRowsTest extends ReadDatabases {
 
     private static void assertRefusedAtSubmission(String part, Callable<?> planning) {
         Throwable refusal = assertThrows(AssertionError.class, planning::call).getCause();
-        assertEquals(IllegalPlan.class, refusal.getClass());
+        assertInstanceOf(IllegalPlan.class, refusal);
         assertSays(part, refusal);
     }
 

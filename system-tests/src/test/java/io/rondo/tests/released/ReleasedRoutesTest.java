@@ -33,7 +33,6 @@ class ReleasedRoutesTest {
     private static final String TOKEN = "token";
     private static final String WEB = "web ";
     private static final String METRICS_PORT = "metrics-port ";
-    private static final String AS_JSON = " as JSON";
     private static final String WEBHDFS = WEB + "/webhdfs/v1/in/words?op=";
 
     private final Listing present = new Listing();
@@ -104,13 +103,12 @@ class ReleasedRoutesTest {
     private Reply get(String route) throws IOException {
         String url = route.replace(WEB, web)
                 .replace(METRICS_PORT, metricsPort)
-                .replace(AS_JSON, "")
                 .replace("JOB", job)
                 .replace("ATTEMPT", attempt);
         HttpURLConnection request = (HttpURLConnection) URI.create(url).toURL().openConnection();
         try {
             request.setRequestProperty("Authorization", "Bearer " + TOKEN);
-            request.setRequestProperty("Accept", route.endsWith(AS_JSON) ? "application/json" : "*/*");
+            request.setRequestProperty("Accept", "*/*");
             int status = request.getResponseCode();
             try (InputStream body = status < 400 ? request.getInputStream() : request.getErrorStream()) {
                 return new Reply(

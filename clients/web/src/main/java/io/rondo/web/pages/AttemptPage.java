@@ -90,7 +90,7 @@ final class AttemptPage {
                         section("counters", "Counters", JobPage.counters(attempt.counters()))));
     }
 
-    /** An older master has no stacks, which must not cost the rest of the page. */
+    /** A stack that cannot be fetched must not cost the rest of the page. */
     private static Html stack(JobClient client, AttemptId attempt) {
         try {
             TaskStack stack = client.stacks(attempt.job(), attempt.name()).stacks().stream()

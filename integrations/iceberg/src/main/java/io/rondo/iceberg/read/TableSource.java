@@ -55,8 +55,6 @@ public final class TableSource<R> implements IncrementalSource<Long, R, TableSpl
             } catch (RuntimeException e) {
                 throw catalog.worded(e);
             }
-        } catch (ConnectorRefusal e) {
-            throw e.asIllegalPlan();
         } catch (IOException e) {
             throw new IllegalPlan(e.getMessage(), e); // nobody tries again here
         }

@@ -236,8 +236,6 @@ public record TableTarget(
             } catch (RuntimeException e) {
                 throw catalog.worded(e);
             }
-        } catch (ConnectorRefusal e) {
-            throw e.asIllegalPlan();
         }
     }
 
@@ -372,8 +370,6 @@ public record TableTarget(
             } catch (RuntimeException e) {
                 throw catalog.worded(e);
             }
-        } catch (ConnectorRefusal e) {
-            throw e.asIllegalPlan();
         }
     }
 

@@ -28,7 +28,7 @@ public final class Codecs {
     /** Whether a codec is for keys, or for values. */
     private enum Use {
         KEY,
-        /** Keys whose lists are ordered. Their bytes differ from those that place the keys of groups in part files. */
+        /** Keys whose lists are ordered. The fingerprints of stored jobs name the other encoding for the keys of groups. */
         SORT_KEY,
         /** Keys whose decimals keep their scales. */
         EXACT_KEY,

@@ -141,7 +141,7 @@ final class LocalRun implements AutoCloseable {
             sinks.reserve();
             work.run(sinks);
         } catch (ConnectorFailure e) {
-            throw e.getCause() instanceof ConnectorRefusal refusal ? refusal.asIllegalPlan() : (Exception) e.getCause();
+            throw (Exception) e.getCause();
         }
     }
 
