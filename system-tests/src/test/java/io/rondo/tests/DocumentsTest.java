@@ -179,12 +179,18 @@ class DocumentsTest {
             for (MatchResult name : names.matcher(codeOfDocument).results().toList()) {
                 if (!declares(codeOfDocument, name.group())
                         && !isOfTheGuide(document.getKey(), name.group())
+                        && !(names.equals(TYPE) && isHistory(document.getKey()))
                         && !check.exists(name)) {
                     missing.add(document.getKey().getFileName() + ": " + name.group());
                 }
             }
         }
         assertEquals(Set.of(), missing);
+    }
+
+    /** Upgrade steps name the classes that a release has removed. */
+    private static boolean isHistory(Path page) {
+        return page.endsWith("CHANGELOG.md") || page.getParent().endsWith("docs/releases");
     }
 
     /** The guide's pages build on each other's programs, which {@link GuideTest} compiles. */
