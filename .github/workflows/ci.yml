@@ -55,7 +55,6 @@ jobs:
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7.0.1
         with:
-          fetch-depth: 0 # tests build earlier releases
           persist-credentials: false
       - uses: mamba-org/setup-micromamba@v3.0.0
         with:

@@ -80,13 +80,9 @@ class NewJobTest {
 
     @Test
     void onlyTheArchiveServesTheReleaseWhichMavenKeepsForEver() throws Exception {
-        assertEquals(
-                List.of("0.7.0-SNAPSHOT", "7.0"),
-                names(repository("archive", "classes")));
+        assertEquals(List.of("0.7.0-SNAPSHOT", "7.0"), names(repository("archive", "classes")));
         Path ofClone = repository("clone", "classes");
-        assertEquals(
-                List.of("0.7.0-SNAPSHOT", "7.0-SNAPSHOT"),
-                names(ofClone));
+        assertEquals(List.of("0.7.0-SNAPSHOT", "7.0-SNAPSHOT"), names(ofClone));
         assertEquals(
                 "<version>7.0-SNAPSHOT</version>\n<version>7.0</version>\n",
                 bash(ofClone, "grep version 7.0-SNAPSHOT/*.pom").output());

@@ -157,7 +157,8 @@ public final class WebServer implements AutoCloseable {
         if (isBelow(path, WEBHDFS)) {
             return "GETDELEGATIONTOKEN".equalsIgnoreCase(request.query().get("op"))
                     ? WebHdfs.token(visitors.delegate(request.sent()))
-                    : new WebHdfs(cluster.store(), cluster.namespace()).answer(inStore(path, WEBHDFS), request.query(), request.url(scheme));
+                    : new WebHdfs(cluster.store(), cluster.namespace())
+                            .answer(inStore(path, WEBHDFS), request.query(), request.url(scheme));
         }
         if (isBelow(path, FilePages.ROOT)) {
             return new FilePages(cluster.store())

@@ -50,8 +50,7 @@ public interface Dataset<K, V> extends RowWriting<K, V> {
      *     a failed read, so it rejects a record only if a subclass of it is named. Naming {@code Exception} or
      *     {@code RuntimeException} does not cover it, even if it is wrapped.
      */
-    <R> WithRejects<K, R> mapWithRejects(
-            Function1<? super V, R> function, RejectLimit limit, Class<?>... exceptions);
+    <R> WithRejects<K, R> mapWithRejects(Function1<? super V, R> function, RejectLimit limit, Class<?>... exceptions);
 
     /**
      * Like {@link #map(Function1)} for a function that waits, as for a service: each task makes several calls at a
@@ -89,8 +88,7 @@ public interface Dataset<K, V> extends RowWriting<K, V> {
      * Replaces each value by all elements of the stream that the function returns. The stream is read element by element on
      * the thread that called the function, and then closed. It may be empty, but null fails the job.
      */
-    <R> Dataset<K, R> flatMapStream(
-            Function1<? super V, ? extends Stream<? extends R>> function, Class<R> type);
+    <R> Dataset<K, R> flatMapStream(Function1<? super V, ? extends Stream<? extends R>> function, Class<R> type);
 
     /** The records whose value passes the test. */
     Dataset<K, V> filter(Function1<? super V, Boolean> test);
@@ -268,8 +266,7 @@ public interface Dataset<K, V> extends RowWriting<K, V> {
     <A> Dataset<Void, A> aggregate(Aggregate<V, A> aggregate);
 
     /** Computes several aggregates of all values in one pass; see {@link Grouped#aggregate(List, Function2)}. */
-    <R> Dataset<Void, R> aggregate(
-            List<? extends Aggregate<? super V, ?>> aggregates, Function1<Aggregated, R> result);
+    <R> Dataset<Void, R> aggregate(List<? extends Aggregate<? super V, ?>> aggregates, Function1<Aggregated, R> result);
 
     // Two datasets, by equal keys
 
@@ -480,8 +477,7 @@ public interface Dataset<K, V> extends RowWriting<K, V> {
      *
      * @param values gives one value for each column; {@link java.util.Arrays#asList} allows nulls
      */
-    Dataset<K, V> write(
-            Output<? super K, ? super V> sink, List<String> columns, Function1<? super V, List<?>> values);
+    Dataset<K, V> write(Output<? super K, ? super V> sink, List<String> columns, Function1<? super V, List<?>> values);
 
     /**
      * Writes each record to a directory within the output, and leaves its columns as they are.

@@ -166,8 +166,7 @@ public interface Grouped<K, V> {
      *         .window(List.of(week, next), (sale, of) -> new Trend(sale.day(), of.get(week), of.get(next)));
      * }</pre>
      */
-    <R> Dataset<K, R> window(
-            List<? extends Window<? super V, ?>> windows, Function2<? super V, Windowed, R> result);
+    <R> Dataset<K, R> window(List<? extends Window<? super V, ?>> windows, Function2<? super V, Windowed, R> result);
 
     /** One record for each key, whose value is all values of the key folded into one. No value may be null. */
     Dataset<K, V> fold(Combiner<V> fold);

@@ -7,7 +7,6 @@ import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Split;
 import io.rondo.engine.executed.connector.Connectors;
-import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.engine.planned.io.TrackedSource;
 import io.rondo.engine.planned.position.PositionCommands;
@@ -121,7 +120,7 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
 
     @Override
     public List<TrackedSource.Column> columns() throws Exception {
-                all.requireReachable();
+        all.requireReachable();
         return call(session -> columns(all.begin(session, "")));
     }
 

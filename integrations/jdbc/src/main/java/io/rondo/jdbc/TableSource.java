@@ -5,7 +5,6 @@ import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
-import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.engine.recorded.reject.RejectingSource;
 import io.rondo.formats.row.RowType;

@@ -77,11 +77,6 @@ final class ApiSurface {
         return isPublic(modifiers) || isProtected(modifiers);
     }
 
-    /** Turns {@code rows<R>(…)} into {@code rows<R extends Record>(…)}. */
-    private static String withRecordBound(String line) {
-        return line.replaceFirst("^(\\(?\\w+<R)>", "$1 extends Record>");
-    }
-
     /** The type and its supertypes, each before its own supertypes. */
     private static Set<Class<?>> lineage(Class<?> type) {
         Set<Class<?>> all = new LinkedHashSet<>(List.of(type));
@@ -144,7 +139,6 @@ final class ApiSurface {
             state(!type.isRecord() || !parameters.isEmpty(), "(" + kind + parameters + ")");
             if (!type.isInterface()) {
                 listing.imply(heading, "(class" + parameters + ")");
-                listing.imply(heading, withRecordBound("(class" + parameters + ")"));
             }
             for (Class<?> owner : lineage(type)) {
                 Stream.concat(Stream.ofNullable(owner.getGenericSuperclass()), Stream.of(owner.getGenericInterfaces()))
@@ -228,9 +222,6 @@ final class ApiSurface {
                 listing.imply(heading, Promise.ABSTRACT + line);
                 Object value = method.getDefaultValue();
                 line += " default " + (value instanceof Object[] array ? Arrays.toString(array) : "\"" + value + "\"");
-            }
-            if (!extendable) { // it takes all that it took with a narrower bound
-                listing.imply(heading, (isStatic(method.getModifiers()) ? "static " : "") + withRecordBound(line));
             }
             member(listed, method, isProtected(method.getModifiers()), required ? Promise.ABSTRACT : "", line);
         }

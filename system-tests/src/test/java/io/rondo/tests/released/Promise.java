@@ -6,8 +6,9 @@ import java.util.List;
 /** What a release promises, and which differences between its list and the present code break that. */
 public enum Promise {
     /** Each released line still holds, and nothing was added that users would have to implement. */
-    PROGRAMS("A program that follows the manual of the last release keeps working. If the manual does not show this, or users"
-            + " gain by the break, remove the line from the list, and put the upgrade step into the changelog.") {
+    PROGRAMS(
+            "A program that follows the manual of the last release keeps working. If the manual does not show this, or users"
+                    + " gain by the break, remove the line from the list, and put the upgrade step into the changelog.") {
         @Override
         List<String> breaks(String heading, List<String> released, Listing present) {
             List<String> breaks = new ArrayList<>();

@@ -27,6 +27,7 @@ public class ReleasedApiTest {
     private static final Pattern PUBLIC = Pattern.compile("io\\.rondo\\.(api\\..*"
             + "|(client|formats|formats\\.row|iceberg|jdbc|mapreduce|minicluster|minicluster\\.junit|testing\\.driver)\\.[A-Z].*"
             + "|formats\\.table\\.(Location|Row|Rows|Schema|Table|Tables)"
+            + "|base\\.error\\.(ErrorCode|ErrorKind|RondoException)"
             + "|dfs\\.hadoop\\.(RondoFileSystem|RondoFileSystemWithLeases|RondoFs))");
 
     /** Seams between Rondo's own modules, the wire protocols and the daemons. */

@@ -5,7 +5,6 @@ import io.rondo.api.io.Increment;
 import io.rondo.api.io.IncrementalSource;
 import io.rondo.api.io.RecordReader;
 import io.rondo.engine.data.batch.FreshRows;
-import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.parquet.Condition;
 import io.rondo.formats.parquet.ParquetInput;
 import io.rondo.formats.parquet.Where;

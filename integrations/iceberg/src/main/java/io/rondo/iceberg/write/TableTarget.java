@@ -3,7 +3,6 @@ package io.rondo.iceberg.write;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.SinkWriter;
-import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.engine.planned.runs.Evidence.Fate;

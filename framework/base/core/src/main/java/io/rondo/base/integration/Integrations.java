@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * that has Rondo's jars elsewhere has no such directories, and puts what it needs on its class path.
  *
  * <p>All integrations share one class loader, so that one can build on another. The JDBC connector stays with the
- * engine, because it brings no library and released programs expect it there.
+ * engine, because it brings no library.
  */
 public final class Integrations {
     private static final Integrations INSTALLED = besideThisClass();

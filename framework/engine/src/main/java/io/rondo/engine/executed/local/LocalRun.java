@@ -23,7 +23,6 @@ import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.shuffle.MapOutputBuilder;
 import io.rondo.engine.planned.io.ConnectorFailure;
-import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;

@@ -227,6 +227,15 @@ class LocalJobRunnerTest {
         assertTrue(refused.getMessage().contains("--libjars"), refused.getMessage());
     }
 
+    @Test
+    void aUnionIsGroupedAsOne() throws Exception {
+        Program program = (plan, args) -> plan.read(KeyValue.text(args.get(0)))
+                .union(plan.read(KeyValue.text(args.get(0))))
+                .reducers(1)
+                .write(Text.table(args.get(1)));
+        assertEquals("a\t1\na\t1\nb\t2\nb\t2\n", run(program, "b\t2\na\t1\n"));
+    }
+
     static final class Copy implements Program {
         @Override
         public void define(Plan plan, Args args) {

@@ -9,7 +9,7 @@ import org.apache.avro.util.ClassSecurityValidator;
 
 /**
  * Lets jobs use the engine's Avro with their own classes. Avro refuses each class that it was not told to trust, and
- * released programs do not tell it. The loader of a job initialises this class before it hands out one of Avro's.
+ * a job should not have to tell it. The loader of a job initialises this class before it hands out one of Avro's.
  */
 final class TrustedClasses {
     static {
