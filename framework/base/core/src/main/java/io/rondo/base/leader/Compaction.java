@@ -54,11 +54,14 @@ final class Compaction {
         this.failedAt = clock.nanos();
     }
 
-    boolean due() {
+    /** @param wanted see {@link Core#wantsSnapshot} */
+    boolean due(boolean wanted) {
         if (running) {
             return false;
         }
-        return full(0) ? clock.nanos() - failedAt >= PAUSES.nanos(failures) : journal.tailLength() >= dueAt;
+        return full(0)
+                ? clock.nanos() - failedAt >= PAUSES.nanos(failures)
+                : journal.tailLength() >= (wanted ? 1 : dueAt);
     }
 
     /** Returns true if nothing may be appended before a snapshot has succeeded. */

@@ -74,6 +74,11 @@ public interface Core<C, R, E> {
     /** Returns the current state, with the records that were set aside. Takes no time, however large the state is. */
     SnapshotPages capture();
 
+    /** Whether a snapshot should soon replace the records that were applied since the last {@link #capture}. */
+    default boolean wantsSnapshot() {
+        return false;
+    }
+
     /** Replaces the state by that of a snapshot. */
     void restore(Iterator<byte[]> pages);
 

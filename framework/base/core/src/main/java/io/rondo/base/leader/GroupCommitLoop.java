@@ -236,7 +236,7 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
             loopStep.run();
             return true;
         }
-        if (allDurable() && compaction.due()) {
+        if (allDurable() && compaction.due(core.wantsSnapshot())) {
             snapshot(state -> compaction.start(state, settledEnd));
             return true;
         }
@@ -495,7 +495,9 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
         batch.unchangedReads = core.unchangedReads();
         // Under load some decision is always in flight. The state now ends with this batch, so its snapshot can
         // replace the journal up to there. But the sessions lack a guarded outcome until it is durable.
-        if (compaction.due() && guardedOutcome == null && inFlight.stream().allMatch(sent -> sent.snapshot == null)) {
+        if (compaction.due(core.wantsSnapshot())
+                && guardedOutcome == null
+                && inFlight.stream().allMatch(sent -> sent.snapshot == null)) {
             snapshot(state -> batch.snapshot = state);
         }
         List<byte[]> entries = format.entries(batch.encoded);

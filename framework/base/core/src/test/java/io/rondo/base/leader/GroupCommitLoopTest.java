@@ -464,6 +464,18 @@ class GroupCommitLoopTest {
     }
 
     @Test
+    void aCoreGetsASnapshotOfAShortTailIfItWantsOne() throws Exception {
+        start();
+        core.wantsSnapshot = true;
+        addDurably();
+        Snapshot snapshot = journal.nextSnapshot();
+        assertEquals(1, snapshot.end());
+        snapshot.done().complete(null);
+        addDurably();
+        assertEquals(1, core.captured.get());
+    }
+
+    @Test
     void appendsGoOnWhileASnapshotIsStored() throws Exception {
         start(2, 100);
         addDurably();

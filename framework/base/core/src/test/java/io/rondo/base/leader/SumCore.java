@@ -55,10 +55,18 @@ final class SumCore implements Core<SumCore.Command, SumCore.Added, String> {
     /** The number of snapshots begun so far. They reach the journal later, on another thread. */
     final AtomicInteger captured = new AtomicInteger();
 
+    /** Until the next snapshot is begun. */
+    volatile boolean wantsSnapshot;
+
     private final UndoLog log = new UndoLog();
     private final UndoValue<Long> sum = new UndoValue<>(log, 0L);
     private final UndoValue<Integer> setAside = new UndoValue<>(log, 0);
     private Command next;
+
+    @Override
+    public boolean wantsSnapshot() {
+        return wantsSnapshot;
+    }
 
     @Override
     public Optional<Command> followUp(String effect) {
@@ -160,6 +168,7 @@ final class SumCore implements Core<SumCore.Command, SumCore.Added, String> {
     @Override
     public SnapshotPages capture() {
         captured.incrementAndGet();
+        wantsSnapshot = false;
         String now = sum.get() + " " + setAside.get();
         return pages -> pages.accept(now.getBytes(StandardCharsets.UTF_8));
     }
