@@ -20,6 +20,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Reports;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
 import io.rondo.testing.Conditions;
+import io.rondo.worker.shuffle.TestLocations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,7 @@ final class FakeMaster {
     private final BlockingQueue<Report> reports = new LinkedBlockingQueue<>();
     private final List<MapLocation> located = new ArrayList<>();
     private final RpcServer server;
+    private long version;
     private volatile Poll lastPoll;
     /** The manifests of the job's tasks, of which each page has one. */
     volatile List<ChunkRef> manifests = List.of();
@@ -86,7 +88,7 @@ final class FakeMaster {
     }
 
     private synchronized MapLocations locations() {
-        return new MapLocations(located.size(), false, List.copyOf(located));
+        return TestLocations.of(++version, located);
     }
 
     private Acknowledged accept(Reports message) {

@@ -15,6 +15,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.InProcessNetwork;
 import io.rondo.base.transfer.InProcessBulkNetwork;
+import io.rondo.base.wire.FeatureLevels;
 import io.rondo.base.wire.Wire;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.storage.Storages;
@@ -47,7 +48,6 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
 import io.rondo.testing.Conditions;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,14 +60,11 @@ import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A worker with a {@link FakeMaster}. */
 @Timeout(30)
@@ -215,37 +212,16 @@ class WorkerTest {
         assertEquals(List.of(), master.afterNextPolls().jobs());
     }
 
-    private void writeEarlierJobFile(int maps, boolean sinceLevel5) {
+    @Test
+    void aJobWithoutAStoredPlanSaysToSubmitItAgain() throws Exception {
         int steps = Plans.define(new Count(), List.of("in", "out")).steps().size();
         List<JobSizes.StepSize> each = Collections.nCopies(steps, new JobSizes.StepSize(1, 1, List.of()));
-        EarlierSizes sizes = new EarlierSizes(List.of(maps), each, 0, 1 << 20, 16, true, true, List.of(), sinceLevel5);
-        store.put(
-                "/job",
-                Wire.of(JobFile.class).encode(new JobFile(splits.subList(0, maps), sizes, List.of(), List.of(), null)));
-    }
-
-    @Test
-    void aJobOfTheLastReleaseRunsWithoutAStoredPlan() throws Exception {
-        writeEarlierJobFile(1, true);
-        aJobRunsFromTheReservationToThePublicationOfItsOutput();
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void anOlderJobRunsOnlyIfItsMasterKeepsItFromOlderWorkers(boolean sinceLevel5) throws Exception {
-        writeEarlierJobFile(1, sinceLevel5);
+        EarlierSizes sizes = new EarlierSizes(List.of(1), each, 0, 1 << 20, 16, true, true, List.of(), true);
+        store.put("/job", Wire.of(JobFile.class).encode(new JobFile(splits, sizes, List.of(), List.of(), null)));
         master.start(map(0, 0));
-        assertEquals(2L, master.awaitReport(Report.MapDone.class).counters().get("rondo.map-input-records"));
-        start(UnaryOperator.identity());
-        master.start(map(0, 0));
-        assertEquals("wrong-version", master.awaitReport(Report.Failed.class).code());
-    }
-
-    @Test
-    void aJobIsRefusedIfItsMasterHasOtherStagesThanThePlan() throws Exception {
-        writeEarlierJobFile(2, false);
-        master.start(map(0, 0));
-        assertEquals("wrong-version", master.awaitReport(Report.Failed.class).code());
+        Report.Failed failed = master.awaitReport(Report.Failed.class);
+        assertEquals("wrong-version", failed.code());
+        assertTrue(failed.message().contains("Submit it again"), failed::message);
     }
 
     @Test
@@ -256,23 +232,8 @@ class WorkerTest {
     }
 
     @Test
-    void olderWorkersRefuseTheSegments() throws Exception {
-        assertFalse(olderWorkersAcceptMapOutput());
-    }
-
-    @Test
     void anOlderMasterRefusesThePolls() {
-        assertTrue(Wire.of(Poll.class).level(master.afterNextPolls()) > JobLevel.LAST_UNSTATED);
-    }
-
-    /** Runs a map, and checks its first header as 0.3.0 and 0.4.0 do. */
-    private boolean olderWorkersAcceptMapOutput() throws Exception {
-        master.start(map(0, 0));
-        master.awaitReport(Report.MapDone.class);
-        byte[] segment = Files.readAllBytes(directory.resolve("scratch/rondo-jobs/" + JOB + "/map-00000-0"));
-        CRC32C check = new CRC32C();
-        check.update(segment, 0, Integer.BYTES);
-        return ByteBuffer.wrap(segment).getInt(Integer.BYTES) == (int) check.getValue();
+        assertTrue(Wire.of(Poll.class).level(master.afterNextPolls()) > FeatureLevels.PEERS.oldest());
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.rondo.cli;
 
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.Quantities;
-import io.rondo.base.wire.Release;
 import io.rondo.dfs.client.ClusterProtocol.ClusterView;
 import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.placement.NodeShares;
@@ -205,10 +204,7 @@ final class RingReport {
                 node.health().freeBytes() >> 20,
                 state);
         if (node.hasReported()) {
-            text += ", version "
-                    + (ring.knowsVersions()
-                            ? Release.describe(node.health().version())
-                            : "unknown to the older leader");
+            text += ", version " + node.health().version();
         }
         if (node.health().copyLags()) {
             text += ", copy of the namespace "

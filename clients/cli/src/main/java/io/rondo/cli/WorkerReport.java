@@ -37,7 +37,7 @@ final class WorkerReport {
                     worker.outputs(),
                     worker.failures(),
                     worker.isolating() ? "own-users" : "the-worker",
-                    worker.level() == 0 ? "-" : worker.level(),
+                    worker.level(),
                     worker.version(),
                     worker.bulk()));
         }

@@ -104,7 +104,6 @@ class RingReportTest {
         for (String part : List.of(
                 "2 replicas (3 when there are enough nodes)",
                 "version 7.0, copy of the namespace 45",
-                "version 0.4.0 or older",
                 "4 replicas missing, 2 damaged, 1 chunk lost")) {
             assertTrue(report.contains(part), report);
         }

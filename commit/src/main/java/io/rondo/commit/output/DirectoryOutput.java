@@ -62,9 +62,4 @@ public sealed interface DirectoryOutput extends PendingCommit permits ForeignOut
 
     /** How the URIs of the hidden directories beside the destination begin. */
     String hiddenPrefix();
-
-    /** Prepares the output so that any worker with the job's feature level can take the later steps. */
-    default String prepareAtLevel(int level, List<PrivateFile> chosen, Map<String, Long> counters) throws IOException {
-        return prepare(chosen, counters);
-    }
 }

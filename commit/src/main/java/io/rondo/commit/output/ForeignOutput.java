@@ -10,7 +10,6 @@ import io.rondo.engine.data.storage.OutputGuard;
 import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.data.storage.Storage.Entry;
 import io.rondo.engine.planned.job.PositionDirectory;
-import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -341,11 +340,7 @@ public final class ForeignOutput implements DirectoryOutput {
      */
     @Override
     public String prepare(List<PrivateFile> chosen, Map<String, Long> counters) throws IOException {
-        return prepareAtLevel(JobLevel.CURRENT, chosen, counters);
-    }
 
-    @Override
-    public String prepareAtLevel(int level, List<PrivateFile> chosen, Map<String, Long> counters) throws IOException {
         if (published()
                 || kept.any() && storage.stat(adding + HiddenNames.SET_ASIDE).isPresent()) {
             return "";
@@ -368,7 +363,7 @@ public final class ForeignOutput implements DirectoryOutput {
         } else if (storage.stat(destination).filter(this::mayOverwrite).isPresent()) {
             protection.requireReplaceable(hidden);
             protection.requireRoomFor(ready());
-            if (!singleFile && level > JobLevel.LAST_UNSTATED && canChangeParent()) { // 0.4.0 knows only old
+            if (!singleFile && canChangeParent()) {
                 storage.makeDirectories(replacing);
             }
         }

@@ -91,7 +91,7 @@ public final class OutputActionRunner {
         String receipt = "";
         switch (work.action()) {
             case RESERVE -> reserve(output, storage, target);
-            case PREPARE -> receipt = prepare(output, work, submission.level());
+            case PREPARE -> receipt = prepare(output, work);
             case PUBLISH -> output.publish(work.committed().orElse(""));
             case CLEAN -> output.clean();
         }
@@ -172,10 +172,10 @@ public final class OutputActionRunner {
         return new Report.Failed(work.attempt(), kind, code, message, "output " + target.uri(), "");
     }
 
-    private String prepare(DirectoryOutput output, RunOutput work, int level) throws IOException {
+    private String prepare(DirectoryOutput output, RunOutput work) throws IOException {
         List<PrivateFile> files = new ArrayList<>();
         Map<String, Long> counters = ChosenManifests.read(
                 master, store, work.attempt().job(), manifest -> files.addAll(manifest.files(work.output())));
-        return output.prepareAtLevel(level, files, counters);
+        return output.prepare(files, counters);
     }
 }

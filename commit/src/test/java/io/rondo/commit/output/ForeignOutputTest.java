@@ -12,7 +12,6 @@ import io.rondo.base.error.RondoException;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.OutputStorage;
-import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.StageKind;
@@ -775,21 +774,5 @@ class ForeignOutputTest {
         Path hidden = LocalStorage.path(output().attempts()).getParent();
         assertEquals("2770", mode(hidden));
         assertEquals(group, Files.getAttribute(hidden, "unix:gid"));
-    }
-
-    @Test
-    void aJobOfAnEarlierLevelSetsTheOutputAsideWhereAllItsWorkersLook() throws IOException {
-        publishedTable("first").clean();
-        ForeignOutput output = output(storage, SUBMISSION, true);
-        output.reserve();
-        output.prepareAtLevel(JobLevel.LAST_UNSTATED, write(output), COUNTERS);
-        output.publish();
-        Path old = LocalStorage.path(output.hiddenPrefix() + "old-" + SUBMISSION);
-        assertEquals(List.of("_SUCCESS", "part-r-00000.csv"), names(old));
-        assertFalse(Files.exists(aside().getParent()));
-        output.clean();
-        Files.move(destination, old); // as a late call does
-        output.clean();
-        assertTrue(whole());
     }
 }

@@ -5,7 +5,7 @@ import io.rondo.jdbc.read.Clause;
 import io.rondo.jdbc.read.Range;
 import java.util.Optional;
 
-/** A {@link Range} as a split. Stored jobs and earlier workers have this class name and these components. */
+/** A {@link Range} as a split. Stored jobs have this class name and these components. */
 record RowRange(int number, Clause where, long rows, Range.Order order, String snapshot, Optional<Range.Edges> edges)
         implements Split {
     Range range() {

@@ -35,9 +35,6 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
         implements Source<Long, R, Split>, SinkFinder, RejectingSource {
     private static final long MAX_SPLITS = 100_000;
 
-    /** The split of a job that an earlier release has stored: the keys from {@code first} to {@code last}. */
-    record Keys(long first, long last, long rows) implements Split {}
-
     @Override
     public Class<Long> keyType() {
         return Long.class;
@@ -175,19 +172,8 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
 
     @Override
     public RecordReader<Long, R> open(Split split) throws Exception {
-        RowRange rows = split instanceof Keys keys ? range(keys) : (RowRange) split;
-        return reading().open(new RangeScan(database, table, rows.range()), type);
-    }
 
-    private RowRange range(Keys keys) {
-        List<String> column = key.orElseThrow();
-        return new RowRange(
-                0,
-                Clause.of(column.get(0) + " BETWEEN " + keys.first + " AND " + keys.last),
-                0, // such a range may well be empty
-                new Range.Order(column, true, true),
-                database.snapshot().orElse(""),
-                Optional.empty());
+        return reading().open(new RangeScan(database, table, ((RowRange) split).range()), type);
     }
 
     @Override

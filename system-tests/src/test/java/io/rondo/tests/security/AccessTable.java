@@ -230,12 +230,11 @@ final class AccessTable implements AutoCloseable {
                 .findFirst()
                 .orElseThrow();
         List<ShuffleRequest> fetches = List.of(
-                new ShuffleRequest.ReadSegment(map, 0, false),
                 new ShuffleRequest.ReadOutput(map),
                 new ShuffleRequest.Describe(map),
-                new ShuffleRequest.LocateSegments(List.of(map), 0),
                 ShuffleRequest.ReadPartition.of(List.of(map), 0, false, false));
-        assertEquals(ShuffleRequest.class.getPermittedSubclasses().length, fetches.size());
+        int unserved = 2; // they only keep their positions
+        assertEquals(ShuffleRequest.class.getPermittedSubclasses().length - unserved, fetches.size());
         for (ShuffleRequest fetch : fetches) {
             row("shuffle: " + fetch.getClass().getSimpleName(), actor -> {
                 try (InputStream in = actor.bulk().client(worker).read(ShuffleRequest.WIRE.encode(fetch))) {

@@ -255,7 +255,7 @@ final class ShuffleScale implements AutoCloseable {
     }
 
     private MapLocations locate(WorkerProtocol.LocateMaps request) {
-        return (MapLocations) send(new JobCommand.LocateMaps(job, request.located(), MAP, request.cursor()));
+        return (MapLocations) send(new JobCommand.LocateMaps(job, MAP, request.cursor()));
     }
 
     private static long bytesOf(WorkerProtocol.LocateMaps request, MapLocations reply) {
@@ -377,7 +377,7 @@ final class ShuffleScale implements AutoCloseable {
         }
 
         void followLocations() {
-            var request = new WorkerProtocol.LocateMaps(job, -1, new byte[0], MAP, cursor);
+            var request = new WorkerProtocol.LocateMaps(job, -1, MAP, cursor);
             MapLocations reply = locate(request);
             cursor = new LocationLog.Cursor(
                     reply.log().id(), cursor.pages() + reply.log().pages().size());

@@ -224,15 +224,14 @@ final class WorkerDaemon extends SimulatedDaemon {
                 () -> fetch(attempt, inputs.subList(1, inputs.size())));
     }
 
-    /** Follows the master's log with the product's reader. Every third start asks for lists instead, as a worker of 0.5.0 does. */
+    /** Follows the master's log with the product's reader.  */
     private void locate(AttemptId attempt, StageLocations known, BitSet missing, Runnable next) {
         if (!running.contains(attempt)) {
             return;
         }
         Runnable again = () -> locate(attempt, known, missing, next);
         WorkerProtocol.LocateMaps request = known.request(-1);
-        JobCommand locate = new JobCommand.LocateMaps(
-                request.job(), request.located(), request.stage(), starts() % 3 == 0 ? null : request.cursor());
+        JobCommand locate = new JobCommand.LocateMaps(request.job(), request.stage(), request.cursor());
         calls.call(TIMEOUT_MILLIS, master -> master.ask(locate)).whenComplete(watched((answer, failure) -> {
             if (!(answer instanceof MapLocations located) || located.jobOver()) {
                 after(FETCH_AGAIN_MILLIS, again);
@@ -241,7 +240,6 @@ final class WorkerDaemon extends SimulatedDaemon {
             } else {
                 known.apply(located);
                 fetch(attempt, known.find(missing, 0), 0, missing).thenAccept(done -> {
-                    known.find(missing, 0).forEach(known::doubt);
                     after(FETCH_AGAIN_MILLIS, missing.isEmpty() ? next : again);
                 });
             }

@@ -7,7 +7,6 @@ import io.rondo.base.time.Clock;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.executed.attempt.UserCode;
 import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.plan.cores.IdleCores;
@@ -96,9 +95,7 @@ public final class Attempts implements AutoCloseable {
     }
 
     private Report runTask(RunningAttempt attempt, JobCode code, AttemptInHeap inHeap) throws Exception {
-        if (attempt.id().stage() == Replanning.STAGE) {
-            return EarlierJobs.replan(attempt.id(), code);
-        }
+
         IdleCores cores = inHeap.enter(
                 HeapGate.ofProcess().join(inHeap, code.limitOf(attempt.id().stage()), environment.memory()));
         try (cores;

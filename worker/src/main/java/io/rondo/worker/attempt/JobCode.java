@@ -8,12 +8,10 @@ import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.wire.Wire;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.model.StoreUri;
-import io.rondo.engine.data.codec.CodecLevel;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.attempt.SharedObjects;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.LoadedProgram;
-import io.rondo.engine.planned.physical.PhysicalPlan;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.engine.recorded.Plans;
@@ -51,8 +49,7 @@ import java.util.zip.ZipException;
 public final class JobCode implements AutoCloseable {
     private final JobSubmission submission;
 
-    /** An earlier client's file is replaced when the first attempt has asked for the {@link #graph}. */
-    private volatile JobFile file;
+    private final JobFile file;
 
     private final JobLoaders loaders;
     private final URLClassLoader loader;
@@ -173,7 +170,7 @@ public final class JobCode implements AutoCloseable {
      */
     JobPlan plan(ClassLoader classes) {
         Thread.currentThread().setContextClassLoader(classes);
-        CodecLevel.set(classes, submission.level());
+
         JobPlan plan = define(classes);
         JobPlanner.requireSame(submission.fingerprint(), plan);
         return plan;
@@ -181,17 +178,11 @@ public final class JobCode implements AutoCloseable {
 
     /** The physical plan, with a new definition from the classes that an attempt has {@link #lease leased}. */
     StageGraph graph(ClassLoader classes) {
-        JobPlan plan = plan(classes);
-        PhysicalPlan physical = migrated(plan).plan();
-        JobLevel.requireSupported(physical.version());
-        return new StageGraph(plan, physical);
-    }
-
-    private synchronized JobFile migrated(JobPlan plan) {
         if (file.plan() == null) {
-            file = EarlierJobs.migrate(submission, file, plan);
+            throw JobLevel.tooOld();
         }
-        return file;
+        JobLevel.requireSupported(file.plan().version());
+        return new StageGraph(plan(classes), file.plan());
     }
 
     TaskClasses.Lease lease() {

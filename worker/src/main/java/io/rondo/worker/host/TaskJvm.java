@@ -31,8 +31,7 @@ record TaskJvm(TaskMemory.ProcessSize size, UserOptions user, boolean hasOwnOpti
     }
 
     /**
-     * Throws RESOURCE {@code too-much-memory} if this worker is too small for the task, which an older master does not
-     * check.
+     * Throws RESOURCE {@code too-much-memory} if this worker is too small for the task.
      *
      * @param single whether the process will run only this attempt
      */

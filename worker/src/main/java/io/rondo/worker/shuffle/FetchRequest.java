@@ -1,6 +1,5 @@
 package io.rondo.worker.shuffle;
 
-import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.time.Backoff;
 import io.rondo.engine.executed.segment.CorruptSegment;
@@ -12,30 +11,27 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.SocketTimeoutException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Gets a reducer's segments from one worker, and verifies them as they arrive. That takes one request, unless the worker is
+ * Gets a reducer's segments from one worker, and verifies them as they arrive. That takes one try, unless the worker is
  * busy or fails. For one thread at a time, but any thread may {@link #leave}.
  */
 final class FetchRequest {
     private static final int MAX_TRIES = 3;
-    private static final int MAX_LIST_BYTES = 4 << 20;
+
     private static final Backoff AFTER_FAILURE = Backoff.doubling(Duration.ofMillis(100), Duration.ofMillis(200));
     private static final Backoff WHILE_BUSY =
             Backoff.doubling(Duration.ofMillis(10), Duration.ofSeconds(1)).withJitter(0.5);
 
     /** Sends a request to the worker. */
     interface Connection {
-        InputStream open(ShuffleRequest request) throws IOException;
+        InputStream open(ShuffleRequest.ReadPartition request) throws IOException;
     }
 
     /** @param inPlace whether it is still in the worker's file, and so not verified yet */
@@ -64,9 +60,6 @@ final class FetchRequest {
     private int failures;
     private int deferrals;
 
-    /** Whether a worker of 0.5.0 has listed its segments in this try, so that a failure concerns only one of them. */
-    private boolean listed;
-
     // This object's lock guards these two. The thread is null between requests.
     private Thread asking;
     private boolean left;
@@ -88,12 +81,12 @@ final class FetchRequest {
         this.worker = maps.get(0).worker();
     }
 
-    /** All maps, unless the visit was left. */
+    /** All maps, unless the request was left. */
     List<MapLocation> settled() {
         return maps.subList(0, next);
     }
 
-    /** The output that the visit lacks until its end. For any thread. */
+    /** The output that the request lacks until its end. For any thread. */
     MapLocation last() {
         return maps.get(maps.size() - 1);
     }
@@ -102,7 +95,7 @@ final class FetchRequest {
         return left || next == maps.size();
     }
 
-    /** Ends the visit, and breaks off its request. What has arrived whole is kept. */
+    /** Ends the request, and breaks off its stream. What has arrived whole is kept. */
     synchronized void leave() {
         left = true;
         if (asking != null) {
@@ -110,7 +103,7 @@ final class FetchRequest {
         }
     }
 
-    /** Asks once for what is left, and returns this visit. Throws an IOException only if this process cannot store a segment. */
+    /** Asks once for what is left, and returns this request. Throws an IOException only if this process cannot store a segment. */
     FetchRequest ask() throws IOException, InterruptedException {
         try {
             if (beginRequest()) {
@@ -145,25 +138,16 @@ final class FetchRequest {
     private void request() throws IOException, InterruptedException {
         TimeUnit.NANOSECONDS.sleep(AFTER_FAILURE.nanos(failures) + WHILE_BUSY.nanos(deferrals));
         int first = next;
-        listed = false;
-        boolean earlier = known.earlier.contains(worker);
         try {
-            if (earlier) {
-                askEarlierWorker();
-            } else {
-                askForPartition();
-            }
+            askForPartition();
             failures = 0;
             deferrals = next == first ? deferrals + 1 : 0;
         } catch (FetchedSegments.Failed e) {
             throw e;
         } catch (IOException | RondoException e) {
             failures = next == first ? failures + 1 : 0;
-            if (!earlier && e instanceof RondoException refusal && refusal.is(ErrorCode.WRONG_VERSION)) {
-                known.earlier.add(worker);
-                failures = 0;
-            } else if (failures == MAX_TRIES && !hasLeft()) {
-                giveUp(listed && !(e instanceof SocketTimeoutException) ? next + 1 : maps.size(), e);
+            if (failures == MAX_TRIES && !hasLeft()) {
+                giveUp(e);
             }
         }
         if (Thread.interrupted()) {
@@ -171,14 +155,14 @@ final class FetchRequest {
         }
     }
 
-    private void giveUp(int end, Exception cause) {
+    private void giveUp(Exception cause) {
         String reason = cause.getMessage() == null ? cause.toString() : cause.getMessage();
-        maps.subList(next, end).forEach(map -> missed.add(new Missed(map, reason, false)));
-        next = end;
+        maps.subList(next, maps.size()).forEach(map -> missed.add(new Missed(map, reason, false)));
+        next = maps.size();
         failures = 0;
     }
 
-    private InputStream open(ShuffleRequest request) throws IOException {
+    private InputStream open(ShuffleRequest.ReadPartition request) throws IOException {
         InputStream answer = connection.open(request);
         return sameHost ? answer : new DecompressingStream(answer);
     }
@@ -250,35 +234,5 @@ final class FetchRequest {
         }
         fetched.add(new Fetched(map, SegmentSource.inFile(Path.of(name), segment), true));
         return true;
-    }
-
-    /** A worker of 0.5.0 tells the lengths of some segments, and then sends each of them for a request of its own. */
-    private void askEarlierWorker() throws IOException {
-        List<MapLocation> batch = maps.subList(next, Math.min(maps.size(), next + ShuffleRequest.MAX_MAPS));
-        Map<AttemptId, MapOutput.Segment> segments = new HashMap<>();
-        List<AttemptId> asked = batch.stream().map(MapLocation::attempt).toList();
-        try (InputStream in = connection.open(new ShuffleRequest.LocateSegments(asked, partition))) {
-            byte[] answer = in.readNBytes(MAX_LIST_BYTES);
-            require(in.read() < 0);
-            ShuffleRequest.SEGMENT_LOCATIONS
-                    .decode(answer)
-                    .all()
-                    .forEach(found -> segments.put(found.map(), found.segment()));
-        }
-        listed = true;
-        for (MapLocation map : batch) {
-            MapOutput.Segment segment = segments.get(map.attempt());
-            if (segment == null) {
-                missed.add(new Missed(map, "The worker does not hold the output of " + map.attempt() + ".", false));
-            } else if (!segment.isEmpty()) {
-                try (InputStream in = open(new ShuffleRequest.ReadSegment(map.attempt(), partition, !sameHost))) {
-                    receive(map, in, segment.length());
-                    next++;
-                    require(in.read() < 0);
-                }
-                continue;
-            }
-            next++;
-        }
     }
 }

@@ -40,13 +40,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets a reducer's segment of each map output, with one {@link FetchRequest} to each worker. It visits four workers at a time,
+ * Gets a reducer's segment of each map output, with one {@link FetchRequest} to each worker. It asks four workers at a time,
  * in a random order, so that the reducers of a job spread over all of them.
  *
  * <p>While maps still run, it waits until half of the outputs that it lacks are there, and fetches these. Most bytes thus
  * move before the last map ends, and yet each worker is asked only a few times.
  *
- * <p>A visit ends when its outputs move, as they do when the master gives up a silent worker: see {@link LocationWatch}.
+ * <p>A request ends when its outputs move, as they do when the master gives up a silent worker: see {@link LocationWatch}.
  *
  * <p>If a segment is damaged or a fetch keeps failing, the fetcher reports it to the master and waits for the map's next location; the reducer
  * does not fail. Segments that are read in place are verified only during the merge, see {@link #reportDamagedOutputs}.
@@ -55,7 +55,7 @@ public final class Fetcher implements ShuffleReader {
     private static final Logger LOG = LoggerFactory.getLogger(Fetcher.class);
     private static final int MAX_CONCURRENT = 4;
 
-    /** Visits that end sooner cost the master nothing. */
+    /** Requests that end sooner cost the master nothing. */
     private static final long UNWATCHED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final JobMasterClient master;
@@ -96,7 +96,7 @@ public final class Fetcher implements ShuffleReader {
     public byte[] choice(String job, int stage) {
         MapLocations reply = master.call(
                 WorkerProtocol.LOCATE_MAPS,
-                new WorkerProtocol.LocateMaps(job, -1, new byte[0], stage),
+                new WorkerProtocol.LocateMaps(job, -1, stage, null),
                 StageLocations.TIMEOUT);
         if (reply.jobOver()) {
             throw new CancellationException("the job is over");
@@ -141,13 +141,13 @@ public final class Fetcher implements ShuffleReader {
                 if (ready.size() == missing.cardinality()) {
                     receiver.memory().mapsDone();
                 }
-                visitAll(plan(ready), seen);
+                askAll(plan(ready), seen);
                 reportProgress();
             }
             return Arrays.stream(segments).filter(Objects::nonNull).toList();
         }
 
-        /** Takes the segments that this process keeps in memory, and returns the visits for the others. */
+        /** Takes the segments that this process keeps in memory, and returns the requests for the others. */
         private List<FetchRequest> plan(List<MapLocation> ready) {
             Map<String, List<MapLocation>> byWorker = new HashMap<>();
             KeptOutputs kept = local.kept().orElse(null);
@@ -162,55 +162,55 @@ public final class Fetcher implements ShuffleReader {
                             .add(map);
                 }
             }
-            List<FetchRequest> visits = new ArrayList<>();
-            byWorker.values().forEach(maps -> visits.add(visit(maps, wanted.segment())));
-            Collections.shuffle(visits, ThreadLocalRandom.current());
-            return visits;
+            List<FetchRequest> requests = new ArrayList<>();
+            byWorker.values().forEach(maps -> requests.add(request(maps, wanted.segment())));
+            Collections.shuffle(requests, ThreadLocalRandom.current());
+            return requests;
         }
 
-        /** A visit that has more to ask goes to the end of the queue, so that a busy worker holds up no other. */
-        private void visitAll(List<FetchRequest> visits, long seen) throws IOException, InterruptedException {
+        /** A request that has more to ask goes to the end of the queue, so that a busy worker holds up no other. */
+        private void askAll(List<FetchRequest> requests, long seen) throws IOException, InterruptedException {
             // If this task's own worker is lost, so is the task.
-            boolean remote =
-                    visits.stream().anyMatch(visit -> !visit.last().worker().equals(worker));
+            boolean remote = requests.stream()
+                    .anyMatch(request -> !request.last().worker().equals(worker));
             if (remote && threads == null) {
                 threads = Executors.newFixedThreadPool(MAX_CONCURRENT, new DaemonThreads("fetch"));
             }
             CompletionService<FetchRequest> asked = new ExecutorCompletionService<>(remote ? threads : Runnable::run);
             long watchFrom = System.nanoTime() + UNWATCHED_NANOS;
-            int open = visits.size();
-            visits.forEach(visit -> asked.submit(visit::ask));
-            try (LocationWatch watch = new LocationWatch(master, locations, seen, visits)) {
+            int open = requests.size();
+            requests.forEach(request -> asked.submit(request::ask));
+            try (LocationWatch watch = new LocationWatch(master, locations, seen, requests)) {
                 while (open > 0) {
                     Future<FetchRequest> answered = asked.poll(watchFrom - System.nanoTime(), TimeUnit.NANOSECONDS);
                     if (answered == null) {
                         watch.start();
                         answered = asked.take();
                     }
-                    FetchRequest visit = result(answered);
-                    if (visit.isOver()) {
-                        settle(visit);
+                    FetchRequest request = result(answered);
+                    if (request.isOver()) {
+                        settle(request);
                         open--;
                     } else {
-                        asked.submit(visit::ask);
+                        asked.submit(request::ask);
                     }
                     reportProgress();
                 }
             }
         }
 
-        private void settle(FetchRequest visit) {
-            visit.settled().forEach(map -> missing.clear(map.attempt().task()));
-            visit.fetched.forEach(this::take);
-            for (FetchRequest.Missed missed : visit.missed) {
+        private void settle(FetchRequest request) {
+            request.settled().forEach(map -> missing.clear(map.attempt().task()));
+            request.fetched.forEach(this::take);
+            for (FetchRequest.Missed missed : request.missed) {
                 MapLocation map = missed.map();
                 missing.set(map.attempt().task());
-                locations.doubt(map);
+
                 reports.accept(new Report.FetchFailed(
                         wanted.reader(), map.attempt(), missed.reason(), missed.certain(), map.worker()));
             }
-            if (!visit.missed.isEmpty()) {
-                FetchRequest.Missed first = visit.missed.get(0);
+            if (!request.missed.isEmpty()) {
+                FetchRequest.Missed first = request.missed.get(0);
                 LOG.warn(
                         "A map output could not be fetched from {}: {}",
                         first.map().bulk(),
@@ -232,14 +232,13 @@ public final class Fetcher implements ShuffleReader {
         }
     }
 
-    private FetchRequest visit(List<MapLocation> maps, int partition) {
+    private FetchRequest request(List<MapLocation> maps, int partition) {
         Address address = Address.parse(maps.get(0).bulk());
         boolean own = maps.get(0).worker().equals(worker);
         Optional<MapOutputService> inProcess = local.service().filter(service -> own);
-        FetchRequest.Connection connection =
-                request -> inProcess.isPresent() && request instanceof ShuffleRequest.ReadPartition read
-                        ? inProcess.get().open(read)
-                        : network.workerClient(address).read(ShuffleRequest.WIRE.encode(request));
+        FetchRequest.Connection connection = read -> inProcess.isPresent()
+                ? inProcess.get().open(read)
+                : network.workerClient(address).read(ShuffleRequest.WIRE.encode(read));
         return new FetchRequest(maps, partition, connection, own || known.isThisHost(address.host()), known, receiver);
     }
 

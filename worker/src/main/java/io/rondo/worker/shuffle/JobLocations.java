@@ -14,9 +14,6 @@ public final class JobLocations {
     /** The workers on this host whose files this process cannot read. */
     final Set<String> unreadable = ConcurrentHashMap.newKeySet();
 
-    /** The workers of 0.5.0, which need a request for each segment. */
-    final Set<String> earlier = ConcurrentHashMap.newKeySet();
-
     public JobLocations() {
         this(new ThisHost()::is);
     }

@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends the visits whose outputs have moved. It waits for the master's news on a thread of its own, and shares that long
+ * Ends the requests whose outputs have moved. It waits for the master's news on a thread of its own, and shares that long
  * poll with all reducers of its process. For one thread.
  */
 final class LocationWatch implements AutoCloseable {
@@ -18,15 +18,15 @@ final class LocationWatch implements AutoCloseable {
     private final JobMasterClient master;
     private final StageLocations locations;
     private final long seen;
-    private final List<FetchRequest> visits;
+    private final List<FetchRequest> requests;
     private Thread thread;
 
-    /** @param seen the answer of the master from which the visits were planned */
-    LocationWatch(JobMasterClient master, StageLocations locations, long seen, List<FetchRequest> visits) {
+    /** @param seen the answer of the master from which the requests were planned */
+    LocationWatch(JobMasterClient master, StageLocations locations, long seen, List<FetchRequest> requests) {
         this.master = master;
         this.locations = locations;
         this.seen = seen;
-        this.visits = visits;
+        this.requests = requests;
     }
 
     /** Repeatable. */
@@ -42,14 +42,14 @@ final class LocationWatch implements AutoCloseable {
             long answer = seen;
             while (!Thread.currentThread().isInterrupted()) {
                 answer = locations.await(master, answer);
-                visits.stream()
-                        .filter(visit -> locations.hasMoved(visit.last()))
+                requests.stream()
+                        .filter(request -> locations.hasMoved(request.last()))
                         .forEach(FetchRequest::leave);
             }
         } catch (CancellationException jobOver) {
-            visits.forEach(FetchRequest::leave);
+            requests.forEach(FetchRequest::leave);
         } catch (InterruptedException | RondoException e) {
-            // The visits need no master, and end by their own timeouts.
+            // The requests need no master, and end by their own timeouts.
             LOG.debug("The locations of map outputs are no longer watched: {}", e.toString());
         }
     }

@@ -7,7 +7,6 @@ import io.rondo.base.time.Clock;
 import io.rondo.base.transfer.BulkHandler;
 import io.rondo.base.transfer.BulkSink;
 import io.rondo.base.transfer.BulkSource;
-import io.rondo.engine.executed.segment.FileSegmentStream;
 import io.rondo.engine.executed.segment.MapOutput;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import java.io.IOException;
@@ -16,7 +15,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -126,28 +124,18 @@ public final class MapOutputService implements BulkHandler, MapOutputRegistry, A
             }
             return new BulkSource.Stream(open(partition));
         }
-        if (asked instanceof ShuffleRequest.LocateSegments where) {
-            return new BulkSource.Memory(
-                    ByteBuffer.wrap(ShuffleRequest.SEGMENT_LOCATIONS.encode(locations(where, caller))));
-        }
+
         if (asked instanceof ShuffleRequest.Describe describe) {
-            MapOutput output = held(describe.map(), segment(describe.map(), 0, caller));
+            MapOutput output = held(describe.map(), caller);
             return new BulkSource.Memory(ByteBuffer.wrap(
                     ShuffleRequest.SEGMENT_LIST.encode(new ShuffleRequest.SegmentList(output.segments()))));
         }
         if (asked instanceof ShuffleRequest.ReadOutput whole) {
-            MapOutput output = held(whole.map(), segment(whole.map(), 0, caller));
+            MapOutput output = held(whole.map(), caller);
             FileChannel file = MapOutputFiles.open(output.file());
             return new BulkSource.FileRange(file, 0, file.size());
         }
-        ShuffleRequest.ReadSegment read = (ShuffleRequest.ReadSegment) asked;
-        MapOutput output = held(read.map(), segment(read.map(), read.partition(), caller));
-        MapOutput.Segment segment = output.segments().get(read.partition());
-        FileChannel file = MapOutputFiles.open(output.file());
-        return read.compressed()
-                ? new BulkSource.Stream(
-                        new CompressingStream(new FileSegmentStream(file, segment.offset(), segment.length())))
-                : new BulkSource.FileRange(file, segment.offset(), segment.length());
+        throw RondoException.user("bad-request", "This worker does not serve that request.");
     }
 
     /** Opens the answer for a caller who may read the job's outputs. */
@@ -200,31 +188,11 @@ public final class MapOutputService implements BulkHandler, MapOutputRegistry, A
         return caller.job().isEmpty() || caller.job().equals(job);
     }
 
-    private static MapOutput held(AttemptId map, Optional<MapOutput> output) {
-        return output.orElseThrow(() ->
-                RondoException.retryable("no-such-output", "This worker does not hold the output of " + map + "."));
-    }
-
-    private ShuffleRequest.SegmentLocations locations(ShuffleRequest.LocateSegments where, Caller caller) {
-        List<ShuffleRequest.SegmentLocation> locations = new ArrayList<>();
-        for (AttemptId map : where.maps()
-                .subList(0, Math.min(ShuffleRequest.MAX_MAPS, where.maps().size()))) {
-            segment(map, where.partition(), caller).ifPresent(output -> {
-                String file = output.file().toAbsolutePath().toString();
-                locations.add(new ShuffleRequest.SegmentLocation(
-                        map, file, output.segments().get(where.partition())));
-            });
-        }
-        return new ShuffleRequest.SegmentLocations(locations);
-    }
-
-    /** The output, if this worker holds it, it has this partition, and the caller may read it. */
-    private Optional<MapOutput> segment(AttemptId map, int partition, Caller caller) {
-        return !mayRead(caller, map.job())
-                ? Optional.empty()
-                : find(map)
-                        .filter(output ->
-                                partition >= 0 && partition < output.segments().size());
+    private MapOutput held(AttemptId map, Caller caller) {
+        return find(map)
+                .filter(output -> mayRead(caller, map.job()))
+                .orElseThrow(() -> RondoException.retryable(
+                        "no-such-output", "This worker does not hold the output of " + map + "."));
     }
 
     @Override

@@ -18,19 +18,12 @@ public sealed interface ShuffleRequest
                 ShuffleRequest.ReadOutput,
                 ShuffleRequest.ReadPartition {
     Wire<ShuffleRequest> WIRE = Wire.of(ShuffleRequest.class);
-    Wire<SegmentLocations> SEGMENT_LOCATIONS = Wire.of(SegmentLocations.class);
-    Wire<SegmentList> SEGMENT_LIST = Wire.of(SegmentList.class);
-    /** Largest number of maps in one {@link LocateSegments}. */
-    int MAX_MAPS = 500;
 
-    /**
-     * Asks for a segment; the answer is its bytes. Only for exchanges with workers of 0.5.0.
-     *
-     * @param compressed whether to send it as {@link CompressedBlocks}
-     */
+    Wire<SegmentList> SEGMENT_LIST = Wire.of(SegmentList.class);
+    /** Nobody sends this. It only keeps its position. */
     record ReadSegment(AttemptId map, int partition, boolean compressed) implements ShuffleRequest {}
 
-    /** Asks where segments are; the answer is {@link SegmentLocations}. Only workers of 0.5.0 ask so. */
+    /** Nobody sends this. It only keeps its position. */
     record LocateSegments(List<AttemptId> maps, int partition) implements ShuffleRequest {}
 
     /** Asks for the segments of an output; the answer is a {@link SegmentList}. */
@@ -80,10 +73,4 @@ public sealed interface ShuffleRequest
 
     /** The segments of an output, by partition. */
     record SegmentList(List<MapOutput.Segment> segments) {}
-
-    /** The locations of the requested segments; maps whose outputs this worker does not hold are left out. */
-    record SegmentLocations(List<SegmentLocation> all) {}
-
-    /** The location of a segment. */
-    record SegmentLocation(AttemptId map, String file, MapOutput.Segment segment) {}
 }

@@ -72,13 +72,7 @@ public final class StageLocations {
 
     /** @param known the version after which the master answers; -1 for an answer at once */
     public synchronized WorkerProtocol.LocateMaps request(long known) {
-        return new WorkerProtocol.LocateMaps(
-                job, known, followsLog() ? new byte[0] : located.toByteArray(), stage, cursor);
-    }
-
-    /** A master of 0.5.0 has no log. It lists the maps that the request does not name as located. */
-    private boolean followsLog() {
-        return cursor.log() != LocationLog.Cursor.START.log();
+        return new WorkerProtocol.LocateMaps(job, known, stage, cursor);
     }
 
     /** Takes the answer to the latest {@link #request}. Returns whether the master has more to tell. */
@@ -88,10 +82,7 @@ public final class StageLocations {
         }
         version = reply.version();
         skipped = reply.skipped();
-        if (reply.log() == null) {
-            cursor = LocationLog.Cursor.START;
-            reply.maps().forEach(this::put);
-        } else {
+        if (reply.log() != null) {
             follow(reply.log());
         }
         return reply.more();
@@ -121,13 +112,6 @@ public final class StageLocations {
     private void put(MapLocation location) {
         maps[location.attempt().task()] = location;
         located.set(location.attempt().task());
-    }
-
-    /** Has a master without a log name a map's location again, since it could not be read there. */
-    public synchronized void doubt(MapLocation location) {
-        if (!followsLog()) {
-            located.clear(location.attempt().task());
-        }
     }
 
     /** Whether the master's latest word is that an output is lost, or is elsewhere. */

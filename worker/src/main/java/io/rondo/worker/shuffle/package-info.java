@@ -11,10 +11,8 @@
  *       after ten seconds. The reducer asks again for the rest, which is no failure.
  *   <li>A reducer resumes a broken stream. After three tries without progress it reports the outputs, and waits until
  *       their maps have run again.
- *   <li>A reducer whose visits take more than a second keeps following the log. It leaves a worker as soon as the outputs
+ *   <li>A reducer whose requests take more than a second keeps following the log. It leaves a worker as soon as the outputs
  *       are lost or elsewhere, even in the middle of a stream, and reports nothing.
- *   <li>A worker of 0.5.0 refuses the request for a partition, and is then asked for each segment. A master of 0.5.0
- *       answers with a list of locations.
  * </ul>
  */
 package io.rondo.worker.shuffle;

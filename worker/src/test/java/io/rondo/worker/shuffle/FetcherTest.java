@@ -84,7 +84,7 @@ class FetcherTest {
     private final List<Report> reports = new CopyOnWriteArrayList<>();
     private final ShuffleShape<String, Long> shape = new ShuffleShape<>(
             Codecs.key(String.class), Codecs.value(Long.class), Optional.empty(), Optional.empty(), List.of(), 2);
-    private volatile MapLocations locations = new MapLocations(0, false, List.of());
+    private volatile MapLocations locations = TestLocations.of(0, List.of());
     private final AtomicInteger asked = new AtomicInteger();
     private JobMasterClient master;
 
@@ -147,7 +147,7 @@ class FetcherTest {
     }
 
     private void locate(MapLocation... maps) {
-        locations = new MapLocations(locations.version() + 1, false, List.of(maps));
+        locations = TestLocations.of(locations.version() + 1, List.of(maps));
     }
 
     private Fetcher fetcher(MapOutputRegistry local, long memory) {
@@ -483,7 +483,7 @@ class FetcherTest {
 
     @Test
     void aJobThatIsOverEndsTheFetch() throws IOException {
-        locations = new MapLocations(1, true, List.of());
+        locations = new MapLocations(1, true, false, null);
         try (Fetcher fetcher = fetcher(new MapOutputService(), MUCH)) {
             assertThrows(CancellationException.class, () -> fetcher.fetch(wanted(1), reports::add, fetched -> {}));
         }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.rondo.api.codec.ByteView;
-import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.rpc.Address;
@@ -23,7 +22,6 @@ import io.rondo.base.transfer.TcpBulkNetwork;
 import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.engine.executed.segment.BucketReader;
 import io.rondo.engine.executed.segment.PagedBytes;
-import io.rondo.engine.executed.segment.SegmentCheck;
 import io.rondo.engine.executed.segment.SegmentWriter;
 import io.rondo.engine.executed.shuffle.MapOutputBuilder;
 import io.rondo.jobmaster.client.JobMasterClient;
@@ -55,7 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Counts what a reducer's visit to a worker with many map outputs costs, over TCP, and disturbs it. */
+/** Counts what a reducer's request to a worker with many map outputs costs, over TCP, and disturbs it. */
 @Timeout(60)
 class PartitionStreamTest {
     private static final String JOB = "j1-1";
@@ -113,9 +111,8 @@ class PartitionStreamTest {
                 return service.write(request, caller);
             }
         }));
-        MapLocations all = new MapLocations(
+        MapLocations all = TestLocations.of(
                 1,
-                false,
                 maps.stream()
                         .map(map -> new MapLocation(
                                 map, "a", "host", server.address().toString()))
@@ -286,28 +283,5 @@ class PartitionStreamTest {
                 "no-such-output",
                 assertThrows(RondoException.class, () -> service.read(request, new Caller(PeerRole.TASK, "j1-2")))
                         .code());
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void anEarlierWorkerIsAskedForEachSegment(boolean sameHost) throws Exception {
-        disturbance = (request, answer) -> {
-            if (request instanceof ShuffleRequest.ReadPartition) {
-                throw RondoException.user(ErrorCode.WRONG_VERSION, "ShuffleRequest has no alternative number 5");
-            }
-            return answer;
-        };
-        assertEquals(every(10), fetch(1, sameHost));
-        assertEquals(2 + MAPS / 10, requests.get());
-        assertEquals(List.of(), reports);
-    }
-
-    @Test
-    void anEarlierReducerGetsItsEmptySegment() throws IOException {
-        byte[] request = ShuffleRequest.WIRE.encode(new ShuffleRequest.ReadSegment(maps.get(0), 99, false));
-        try (InputStream in =
-                service.read(request, new Caller(PeerRole.TASK, JOB)).open()) {
-            SegmentCheck.check(in);
-        }
     }
 }

@@ -15,7 +15,6 @@ import static io.rondo.web.html.Widgets.row;
 import static io.rondo.web.html.Widgets.section;
 import static io.rondo.web.html.Widgets.table;
 
-import io.rondo.base.wire.Release;
 import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.placement.SlotTable;
 import io.rondo.dfs.protocol.NamespaceReply;
@@ -146,9 +145,7 @@ final class StorePage {
                 row(
                         tag("b", node.node().id()),
                         tag("small", node.node().rpc(), " · rack ", node.node().rack()),
-                        ring.knowsVersions() && node.hasReported()
-                                ? tag("small", "version ", Release.describe(health.version()))
-                                : null,
+                        node.hasReported() ? tag("small", "version ", health.version()) : null,
                         health.copyLags() ? notice("warning", "Its copy of the namespace lags.") : null,
                         health.volumeFailures().isEmpty() ? null : notice("failed", health.volumeFailures())),
                 badge(node.state()),

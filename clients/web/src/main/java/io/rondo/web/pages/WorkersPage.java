@@ -88,7 +88,7 @@ final class WorkersPage {
                 health.map(known -> disk(known.scratchFree(), known.scratchSize())),
                 count(worker.outputs()),
                 count(worker.failures()),
-                row(worker.version(), tag("small", worker.level() == 0 ? "" : "feature level " + worker.level())));
+                row(worker.version(), tag("small", "feature level " + worker.level())));
     }
 
     /** Attempts beyond the slots wait at their workers. */

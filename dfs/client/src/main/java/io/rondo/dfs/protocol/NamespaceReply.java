@@ -45,25 +45,13 @@ public sealed interface NamespaceReply
      * path.
      *
      * @param contents the owner, group and times of all entries, the mode of the directories among them, and the
-     *     {@linkplain io.rondo.dfs.model.SealedInodes first inode}. Leaders up to 0.6.0 send none, and mean those of the directory
+     *     {@linkplain io.rondo.dfs.model.SealedInodes first inode}
      */
     record Sealed(PathStatus directory, List<ChunkRef> manifest, String inside, PathStatus contents)
-            implements NamespaceReply {
-        public Sealed {
-            contents = contents == null ? directory : contents;
-        }
+            implements NamespaceReply {}
 
-        public Sealed(PathStatus directory, List<ChunkRef> manifest, String inside) {
-            this(directory, manifest, inside, null);
-        }
-    }
-
-    /** @param cluster the id of the cluster; null up to 0.5.0 */
-    record Table(Optional<SlotTable> table, String cluster) implements NamespaceReply {
-        public Table(Optional<SlotTable> table) {
-            this(table, "");
-        }
-    }
+    /** @param cluster the id of the cluster */
+    record Table(Optional<SlotTable> table, String cluster) implements NamespaceReply {}
 
     /**
      * Delete orders for a storage node, sorted by number.
@@ -74,7 +62,7 @@ public sealed interface NamespaceReply
      *     of all its writer ids with {@link NamespaceRequest.FindLiveChunks}, and then continues with the next order
      * @param journaled how many records the namespace's journal has had. Nodes report it back, so that a leader notices
      *     an older copy of the journal
-     * @param replication the store's; 0 from earlier versions
+     * @param replication the store's
      * @param formerAddress the address from which the node's id reported last, if that was another; else null
      */
     record Orders(
@@ -141,11 +129,6 @@ public sealed interface NamespaceReply
             this(cluster, table, nodes, lastMoves, skipped, lostJournal, replication, lostChunks, List.of());
         }
 
-        /** False under a leader of 0.4.0 or earlier, which passes on neither the nodes' versions nor their copies' lags. */
-        public boolean knowsVersions() {
-            return nodes.stream().anyMatch(node -> !node.health().version().isEmpty());
-        }
-
         public boolean hasLostChunks() {
             return lostChunks != null && lostChunks > 0;
         }
@@ -158,11 +141,10 @@ public sealed interface NamespaceReply
                     .sum();
         }
 
-        /** The replicas that are yet to be mended. Nodes of 0.4.0 are left out, since they also count replaced ones. */
+        /** The replicas that are yet to be mended.  */
         public long damagedReplicas() {
             return nodes.stream()
-                    .filter(node -> node.state() != NodeState.LOST
-                            && !node.health().version().isEmpty())
+                    .filter(node -> node.state() != NodeState.LOST)
                     .mapToLong(node -> node.health().damaged())
                     .sum();
         }

@@ -197,8 +197,8 @@ public sealed interface NamespaceRequest
      * @param misplacedSlots some of the slots that it does not own but has chunks of that an owner lacks
      * @param failed the share of its volumes that have failed, from 0 to 1; its weight is already reduced by it
      * @param promised the latest epoch of a namespace leader that it knows
-     * @param journaled the highest {@link NamespaceReply.Orders#journaled} that it knows; 0 from earlier versions
-     * @param replication its setting; 0 from earlier versions
+     * @param journaled the highest {@link NamespaceReply.Orders#journaled} that it knows
+     * @param replication its setting
      * @param copyPosition that of the last {@link CopySegment.Mark} in its copy of the namespace; 0 if it has none
      * @param copyTerm the term of that mark
      */
@@ -261,7 +261,7 @@ public sealed interface NamespaceRequest
      * The contents and the state of a node. {@code volumeFailures} says why it accepts no more chunks, or is empty.
      *
      * @param load the load average for each processor of its host; null if it is not known
-     * @param version of Rondo; empty up to 0.4.0
+     * @param version of Rondo; empty until the node has reported
      * @param copyLagMillis the time since its copy of the namespace was last current; null if it keeps no copy
      * @param inventory changes when the node may have lost chunks
      */
@@ -283,19 +283,8 @@ public sealed interface NamespaceRequest
             version = version == null ? "" : version;
         }
 
-        public NodeHealth(
-                long chunks,
-                long bytes,
-                long freeBytes,
-                long missing,
-                long damaged,
-                String volumeFailures,
-                Double load) {
-            this(chunks, bytes, freeBytes, missing, damaged, volumeFailures, load, "", null, 0);
-        }
-
         public NodeHealth(long chunks, long bytes, long freeBytes, long missing, long damaged, String volumeFailures) {
-            this(chunks, bytes, freeBytes, missing, damaged, volumeFailures, null);
+            this(chunks, bytes, freeBytes, missing, damaged, volumeFailures, null, "", null, 0);
         }
 
         public boolean copyLags() {
@@ -315,8 +304,7 @@ public sealed interface NamespaceRequest
     /**
      * Changes the attributes of a path. A negative mode or time and an empty name keep the present value.
      *
-     * @param sparesContents whether the entries of a sealed directory keep their attributes. Clients up to 0.6.0 show those of the
-     *     directory for them, and so would skip them in a recursive change
+     * @param sparesContents whether the entries of a sealed directory keep their attributes
      */
     record SetAttributes(
             String path,
@@ -344,7 +332,7 @@ public sealed interface NamespaceRequest
      * Asks which chunks of writer ids are live. Sent by a node that has missed delete orders.
      *
      * @param chunks the chunks in question, so that the reply is not larger than the request: it names no others. If
-     *     this is empty, as in requests of earlier versions, it names all live chunks of the writer ids
+     *     this is empty, it names all live chunks of the writer ids
      */
     record FindLiveChunks(List<String> writerIds, List<ChunkId> chunks) implements NamespaceRequest {}
 

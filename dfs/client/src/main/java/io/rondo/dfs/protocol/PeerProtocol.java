@@ -6,7 +6,7 @@ import io.rondo.dfs.model.ChunkId;
 import java.util.List;
 import java.util.Set;
 
-/** The RPC methods that only storage nodes may call on each other. Nodes of 0.4.0 and earlier have none of them. */
+/** The RPC methods that only storage nodes may call on each other.  */
 public final class PeerProtocol {
     private PeerProtocol() {}
 

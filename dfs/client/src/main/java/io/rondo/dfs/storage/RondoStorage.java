@@ -67,7 +67,7 @@ public final class RondoStorage implements WritableStorage {
                 .toList();
     }
 
-    /** Clients up to 0.6.0 know a file in a sealed directory by that directory's inode. */
+    /** Below feature level 8, a file in a sealed directory has that directory's inode. The level may rise after a listing. */
     @Override
     public boolean isUnchanged(String listed, String found) {
         if (listed.equals(found) || found.isEmpty()) {

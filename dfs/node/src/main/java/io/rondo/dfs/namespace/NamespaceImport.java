@@ -205,8 +205,7 @@ public final class NamespaceImport {
                     .node()
                     .equals(node.id());
         } catch (RondoException e) {
-            return e.kind()
-                    != ErrorKind.RETRYABLE; // a node of an earlier version, or a refusal that the next call reports
+            return e.kind() != ErrorKind.RETRYABLE; // a refusal that the next call reports
         }
     }
 

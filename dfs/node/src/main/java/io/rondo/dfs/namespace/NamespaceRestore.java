@@ -159,9 +159,7 @@ public final class NamespaceRestore {
                             Optional.ofNullable(status.end()).map(mark -> new Copy(node, mark, status.outdatedAt())));
                 }
             } catch (RondoException e) {
-                if (e.is(ErrorCode.NO_SUCH_METHOD)) {
-                    answers.put(node.id(), Optional.empty());
-                } else if (e.kind() != ErrorKind.RETRYABLE) {
+                if (e.kind() != ErrorKind.RETRYABLE) {
                     throw e;
                 }
             }

@@ -4,12 +4,12 @@ import static io.rondo.api.local.LocalJobRunner.collect;
 import static io.rondo.engine.recorded.TestRows.assertRefused;
 import static io.rondo.engine.recorded.TestRows.numbers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Function2;
 import io.rondo.api.Text;
 import io.rondo.engine.planned.physical.Buffers;
 import io.rondo.engine.planned.physical.OperatorKind;
-import io.rondo.engine.planned.physical.PhysicalPlan;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.PhysicalPlanner;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -149,7 +149,7 @@ class AsofJoinTest {
     }
 
     @Test
-    void onlyJobsThatNoEarlierWorkerRunsJoinInColumns() {
+    void recordsAreJoinedInColumns() {
         JobPlan job = Plans.define(
                 (plan, args) -> {
                     var all = plan.createDataset(List.of(event("x", 1.0, "a")), Event.class);
@@ -163,11 +163,7 @@ class AsofJoinTest {
                 new Buffers(0, 0, 1),
                 List.of(),
                 Set.of());
-        for (int level : List.of(6, 7)) {
-            PhysicalPlan physical = PhysicalPlanner.plan(job, sizes, level).physical();
-            assertEquals(level, physical.version());
-            assertEquals(
-                    level == 7, physical.nodes().stream().anyMatch(node -> node.operator() == OperatorKind.ASOF_JOIN));
-        }
+        assertTrue(PhysicalPlanner.plan(job, sizes).physical().nodes().stream()
+                .anyMatch(node -> node.operator() == OperatorKind.ASOF_JOIN));
     }
 }

@@ -1,6 +1,5 @@
 package io.rondo.kryo;
 
-import io.rondo.engine.data.codec.CodecLevel;
 import io.rondo.engine.data.codec.FallbackCodecs;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -9,16 +8,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Chooses how a value is encoded. It has Kryo's usual bytes, which all releases read, unless these would change one of its
+ * Chooses how a value is encoded. It has Kryo's usual bytes, unless these would change one of its
  * objects. Then it is written again as an <em>exact</em> value, in which such objects have an {@link ExactForm}.
  *
  * <p>An exact form may hold a part that cannot be serialised, such as a lambda in a field of a map's subclass. Programs rely
  * on such objects passing, so the value is written again without that part, with a notice. For one thread.
  */
 final class Encoding {
-    private static final int EXACT_SINCE_LEVEL = 8;
 
-    private final boolean mayBeExact = CodecLevel.isAtLeast(EXACT_SINCE_LEVEL);
     private final Set<String> noticed = new HashSet<>();
 
     /** The parts that the present value leaves out, with the reasons. No value's bytes depend on those before it. */
@@ -56,11 +53,6 @@ final class Encoding {
 
     void beginReading(boolean exact) {
         this.exact = exact;
-    }
-
-    /** Whether the job's client and all its workers read exact values. */
-    boolean mayBeExact() {
-        return mayBeExact;
     }
 
     boolean isExact() {

@@ -26,7 +26,7 @@ final class ExactForm<T> extends Serializer<T> {
 
     @Override
     public void write(Kryo kryo, Output output, T object) {
-        boolean isNeeded = encoding.mayBeExact() && needed.test(object);
+        boolean isNeeded = needed.test(object);
         if (encoding.isExact()) {
             output.writeBoolean(isNeeded);
             (isNeeded ? exact : usual).write(kryo, output, object);

@@ -29,7 +29,7 @@ final class ExpectedClasses extends DefaultClassResolver {
     private static final Set<Class<?>> PLAIN =
             Set.of(String.class, UUID.class, URI.class, Date.class, Locale.class, Optional.class);
 
-    /** Workers that write no {@linkplain Encoding exact} values refuse these. */
+    /** These need {@linkplain Encoding exact} values. */
     private static final Set<Class<?>> WITH_EXACT_VALUES = Set.of(
             java.sql.Date.class,
             Time.class,
@@ -42,16 +42,11 @@ final class ExpectedClasses extends DefaultClassResolver {
 
     private final ClassLoader job;
     private final Predicate<Class<?>> hasCodec;
-    private final boolean exact;
 
-    /**
-     * @param job the loader of the job's own classes
-     * @param exact whether the job may write exact values
-     */
-    ExpectedClasses(ClassLoader job, Predicate<Class<?>> hasCodec, boolean exact) {
+    /** @param job the loader of the job's own classes */
+    ExpectedClasses(ClassLoader job, Predicate<Class<?>> hasCodec) {
         this.job = job;
         this.hasCodec = hasCodec;
-        this.exact = exact;
     }
 
     @Override
@@ -81,7 +76,7 @@ final class ExpectedClasses extends DefaultClassResolver {
         } else if (type.isEnum()
                 || hasCodec.test(type)
                 || PLAIN.contains(type)
-                || (exact && WITH_EXACT_VALUES.contains(type))
+                || WITH_EXACT_VALUES.contains(type)
                 || PLAIN_PACKAGES.contains(type.getPackageName())) {
             return true;
         } else if (type.getClassLoader() == null) {
@@ -95,7 +90,7 @@ final class ExpectedClasses extends DefaultClassResolver {
         Subclass subclass = Subclass.of(type);
         return !subclass.captures()
                 && (subclass.isMistakenForBase()
-                        ? exact && (subclass.hasWholeBase() || subclass.isItsFields())
+                        ? subclass.hasWholeBase() || subclass.isItsFields()
                         : subclass.base() == Object.class || subclass.base() == Record.class);
     }
 }

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 
 /**
  * Writes and reads arrays of primitives, and objects whose fields hold no other objects of the job, without reflection and
- * without Kryo's tables of classes and references. The bytes are exactly Kryo's, since values may be stored, and a job's
- * other tasks may run on an earlier release. For one thread.
+ * without Kryo's tables of classes and references. The bytes are exactly Kryo's, since values may be stored.
+ * For one thread.
  *
  * <pre>
  * value      NEW field...                          in Kryo's order of fields

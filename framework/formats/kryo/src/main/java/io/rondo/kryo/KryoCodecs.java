@@ -43,7 +43,7 @@ public final class KryoCodecs implements FallbackCodecs {
         Predicate<Class<?>> hasCodec =
                 one -> registered.stream().anyMatch(codec -> codec.type().isAssignableFrom(one));
         ClassLoader job = type.getClassLoader() == null ? RegisteredCodec.jobLoader() : type.getClassLoader();
-        ExpectedClasses classes = new ExpectedClasses(job, hasCodec, encoding.mayBeExact());
+        ExpectedClasses classes = new ExpectedClasses(job, hasCodec);
         Set<Class<?>> reachable = new LinkedHashSet<>();
         collect(type, hasCodec, reachable);
         Kryo kryo = new ExactKryo(classes, reachable, fields, encoding);

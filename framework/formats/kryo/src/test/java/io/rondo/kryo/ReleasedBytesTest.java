@@ -2,10 +2,7 @@ package io.rondo.kryo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.rondo.engine.data.codec.Codec;
-import io.rondo.engine.data.codec.CodecLevel;
 import io.rondo.engine.data.codec.Codecs;
 import java.sql.Timestamp;
 import java.time.Instant;
@@ -20,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
-import java.util.SimpleTimeZone;
 import org.junit.jupiter.api.Test;
 
 /** The constants are what 0.6.0 writes. Never change them, nor the classes below, whose names and fields they hold. */
@@ -46,8 +42,6 @@ class ReleasedBytesTest {
             return super.put(word, count);
         }
     }
-
-    static final class Marks extends ArrayList<String> {}
 
     static final class Order {
         ZonedDateTime at;
@@ -87,18 +81,8 @@ class ReleasedBytesTest {
         return Codecs.value(Order.class).decode(Base64.getDecoder().decode(bytes));
     }
 
-    private static String encode(Order order, int level) {
-        Thread thread = Thread.currentThread();
-        ClassLoader before = thread.getContextClassLoader();
-        ClassLoader job = new ClassLoader(before) {};
-        CodecLevel.set(job, level);
-        thread.setContextClassLoader(job);
-        try {
-            Codec<Order> codec = Codecs.value(Order.class);
-            return Base64.getEncoder().encodeToString(codec.encode(order));
-        } finally {
-            thread.setContextClassLoader(before);
-        }
+    private static String encode(Order order) {
+        return Base64.getEncoder().encodeToString(Codecs.value(Order.class).encode(order));
     }
 
     @Test
@@ -112,21 +96,9 @@ class ReleasedBytesTest {
     }
 
     @Test
-    void aValueThatKryoKeepsHasTheSameBytesAtEachLevel() {
-        assertEquals(USUAL, encode(usual(), 7));
-        assertEquals(USUAL, encode(usual(), 8));
-    }
-
-    @Test
-    void aJobOfAnEarlierLevelWritesWhatItsOtherWorkersRead() {
-        assertEquals(AWKWARD, encode(awkward(), 7));
-        assertNotEquals(AWKWARD, encode(awkward(), 8));
-        assertEquals(awkward().all(), decode(encode(awkward(), 8)).all());
-
-        for (Object undeclared : List.of(new Marks(), new SimpleTimeZone(0, "Own"))) {
-            Order order = usual();
-            order.lines.add(new Line("", 0, undeclared, null));
-            assertThrows(IllegalArgumentException.class, () -> encode(order, 7));
-        }
+    void onlyAValueThatKryoWouldChangeGetsOtherBytes() {
+        assertEquals(USUAL, encode(usual()));
+        assertNotEquals(AWKWARD, encode(awkward()));
+        assertEquals(awkward().all(), decode(encode(awkward())).all());
     }
 }

@@ -1,11 +1,9 @@
 package io.rondo.jobmaster.client;
 
-import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.RpcNetwork;
-import io.rondo.base.wire.Release;
 import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.AttemptQuery;
@@ -14,7 +12,6 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
-import io.rondo.jobmaster.client.protocol.JobFeature;
 import io.rondo.jobmaster.client.protocol.JobFilter;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -60,24 +57,9 @@ public final class JobClient {
     /** The same, with the time for which it is tried while no master answers. */
     public String submit(JobSubmission submission, Duration timeout) {
         FaultPoint.CLIENT_SUBMITTING.reached();
-        List<JobFeature> features = new ArrayList<>(submission.features());
-        features.add(JobFeature.STATED_LEVEL);
-        try {
-            String job = calls.call(ClientProtocol.SUBMIT, submission.using(features), timeout)
-                    .job();
-            FaultPoint.CLIENT_SUBMITTED.reached();
-            return job;
-        } catch (RondoException e) {
-            if (!e.is(ErrorCode.WRONG_VERSION)) {
-                throw e;
-            }
-            throw new RondoException(
-                    e.kind(),
-                    ErrorCode.WRONG_VERSION,
-                    "A jobmaster is too old for this client's version, " + Release.VERSION
-                            + ". Upgrade all masters first, or submit with the cluster's version: see docs/operate/upgrade.md.",
-                    e);
-        }
+        String job = calls.call(ClientProtocol.SUBMIT, submission, timeout).job();
+        FaultPoint.CLIENT_SUBMITTED.reached();
+        return job;
     }
 
     /** Waits for the job's end and reports its progress. */
@@ -143,12 +125,7 @@ public final class JobClient {
 
     /** One step of that search, which takes a few seconds at most; see {@link JobList#next}. */
     public JobList search(int most, String before, JobFilter filter) {
-        JobList part = calls.call(ClientProtocol.LIST, new ClientProtocol.ListJobs(most, before, filter), TIMEOUT);
-        // A master of an earlier version ignores the filter.
-        List<JobStatus> matching = part.jobs().stream()
-                .filter(job -> filter.matches(job.user(), job.state(), job.name()))
-                .toList();
-        return new JobList(matching, part.setAside(), part.incomplete(), part.next());
+        return calls.call(ClientProtocol.LIST, new ClientProtocol.ListJobs(most, before, filter), TIMEOUT);
     }
 
     /** Where a job's time went. For a large running job the answer may be some seconds old. */

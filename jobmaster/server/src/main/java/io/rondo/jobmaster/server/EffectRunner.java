@@ -132,7 +132,7 @@ final class EffectRunner implements AutoCloseable {
         } catch (RuntimeException | Error e) { // the job must not wait for ever
             runningEffects.remove(requested);
             if (!(effect instanceof JobEffect.ReadSplits)) {
-                // without the job file, maps only run farther from their data, and no worker of 0.3.0 is used
+                // without the job file, maps only run farther from their data
                 results.accept(failed(effect, e));
             }
             LOG.error("{} failed", effect, e); // last, since a lack of memory may end this too

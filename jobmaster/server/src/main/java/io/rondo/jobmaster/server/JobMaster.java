@@ -31,14 +31,13 @@ import io.rondo.coordination.leader.LeaderSpec;
 import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.dfs.client.ClusterProtocol.ClusterView;
 import io.rondo.dfs.client.FileStore;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import io.rondo.jobmaster.client.protocol.ExternalDecisions;
-import io.rondo.jobmaster.client.protocol.JobFeature;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.LogProtocol;
 import io.rondo.jobmaster.client.protocol.QueueProtocol;
 import io.rondo.jobmaster.client.protocol.QueueRule;
-import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
 import io.rondo.jobmaster.server.core.JobAttempts;
@@ -313,8 +312,7 @@ public final class JobMaster implements AutoCloseable {
                                 request.job(),
                                 () -> ask(
                                         caller,
-                                        new JobCommand.LocateMaps(
-                                                request.job(), request.located(), request.stage(), request.cursor()),
+                                        new JobCommand.LocateMaps(request.job(), request.stage(), request.cursor()),
                                         WorkerProtocol.MapLocations.class),
                                 maps -> maps.isNewsSince(request.known())))
                 .on(
@@ -339,16 +337,11 @@ public final class JobMaster implements AutoCloseable {
                 longestPoll);
     }
 
-    private CompletableFuture<ClientProtocol.Submitted> submit(JobSubmission request, Caller caller) {
+    private CompletableFuture<ClientProtocol.Submitted> submit(JobSubmission submission, Caller caller) {
 
         LeaderHost<JobCommand, JobRecord, JobEffect> now = host;
         Optional<Term> term = now == null ? Optional.empty() : now.term();
-        if (Replanning.isUsedBy(request)) {
-            throw RondoException.user("bad-submission", "Only the master adds the stage that plans a job again.");
-        }
-        JobSubmission submission = request.using(request.features().stream()
-                .filter(feature -> feature != JobFeature.STATED_LEVEL)
-                .toList());
+
         return term.map(leading -> lookup.lastNumber(leading.epoch()))
                 // another master leads and this one will refuse the submission
                 .orElse(CompletableFuture.completedFuture(0L))
@@ -419,7 +412,9 @@ public final class JobMaster implements AutoCloseable {
     }
 
     private void tick() {
-        submitWithoutReply(new JobCommand.Tick());
+        submitWithoutReply(new JobCommand.Tick(members.stream()
+                .filter(member -> member.kind().equals(Membership.Member.MASTER))
+                .allMatch(master -> FeatureLevels.parse(master.version()).has(JobLevel.CURRENT))));
     }
 
     /** Submits a command without waiting for the reply. */

@@ -63,7 +63,7 @@ final class ReachabilityWatch implements AutoCloseable {
         }
     }
 
-    /** A master that does not answer, or is of an earlier release, is no evidence. */
+    /** A master that does not answer is no evidence. */
     private CompletableFuture<Map<String, Long>> callersOf(Address master) {
         return network.client(master)
                 .call(WorkerProtocol.CALLERS, new WorkerProtocol.ListCallers(), interval)

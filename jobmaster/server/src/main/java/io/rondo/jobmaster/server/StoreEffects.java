@@ -19,7 +19,6 @@ import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.OutputKind;
 import io.rondo.dfs.model.SealedFile;
 import io.rondo.dfs.model.StoreUri;
-import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.ExternalDecisions;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -36,7 +35,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Carries out the jobmaster's effects on the store. Each can be repeated. Blocks. */
@@ -62,20 +60,16 @@ final class StoreEffects {
     /** Reads the job file in pieces: that of a million splits would not fit into the master's memory. */
     JobCommand readSplits(StoreJob job) {
         SplitHosts hosts = new SplitHosts(job.submission().mapTasks());
-        AtomicInteger level = new AtomicInteger();
+
         try (InputStream file = new BufferedInputStream(
                 new StoreStream(store.open(job.submission().jobFile())), PIECE)) {
-            Wire.of(JobFile.Head.class).decodeInPieces(file, PIECE, MAX_SPLIT_BYTES, piece -> {
-                if (piece.sizes() != null) {
-                    level.set(JobLevel.ofUnstated(piece.sizes()));
-                }
-                return hosts.add(piece.splits());
-            });
+            Wire.of(JobFile.Head.class)
+                    .decodeInPieces(file, PIECE, MAX_SPLIT_BYTES, piece -> hosts.add(piece.splits()));
         } catch (IOException e) {
             throw new RondoException(
                     ErrorKind.RETRYABLE, ErrorCode.STORE_UNREACHABLE, "The job file cannot be read: " + e, e);
         }
-        return new JobCommand.SplitsKnown(job.id(), hosts.all(), level.get());
+        return new JobCommand.SplitsKnown(job.id(), hosts.all());
     }
 
     JobCommand reserve(StoreJob job) {

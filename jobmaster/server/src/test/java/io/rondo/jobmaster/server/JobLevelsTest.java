@@ -1,38 +1,29 @@
 package io.rondo.jobmaster.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.InProcessNetwork;
-import io.rondo.base.rpc.RpcServices;
-import io.rondo.base.wire.FeatureLevels;
 import io.rondo.base.wire.Release;
 import io.rondo.base.wire.Wire;
 import io.rondo.coordination.Coordination;
 import io.rondo.coordination.memory.MemoryService;
 import io.rondo.coordination.memory.MemorySnapshots;
 import io.rondo.dfs.client.FileStore;
-import io.rondo.engine.planned.stage.EarlierSizes;
 import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.profile.Diagnosis;
-import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
-import io.rondo.jobmaster.server.core.JobCommand;
-import io.rondo.jobmaster.server.core.StoreJob;
 import java.io.ByteArrayInputStream;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -42,18 +33,12 @@ class JobLevelsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Address ANY = new Address(Address.IN_PROCESS, 0);
 
-    /** A store in which every file is a job file of 0.4.0, or else of 0.3.0. */
-    private static <T> T store(Class<T> type, boolean fewerSorts) {
-        byte[] file = Wire.of(JobFile.class)
-                .encode(new JobFile(
-                        List.of(new InputSplit(0, List.of())),
-                        new EarlierSizes(List.of(1), List.of(), 0, 0, 0, true, true, List.of(), fewerSorts),
-                        List.of(),
-                        List.of(),
-                        null));
+    /** A store in which every file is a job file. */
+    private static <T> T store(Class<T> type) {
+        byte[] file = Wire.of(JobFile.class).encode(new JobFile(List.of(new InputSplit(0, List.of())), null));
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> switch (method.getName()) {
-                    case "transactions", "open" -> store(method.getReturnType(), fewerSorts);
+                    case "transactions", "open" -> store(method.getReturnType());
                     case "read" ->
                         new ByteArrayInputStream(file, (int) (long) args[0], file.length)
                                 .read((byte[]) args[1], (int) args[2], (int) args[3]);
@@ -77,39 +62,13 @@ class JobLevelsTest {
                 Map.of());
     }
 
-    private static int levelOfJobFile(boolean fewerSorts) {
-        StoreEffects effects = new StoreEffects(store(FileStore.class, fewerSorts), null, 1 << 20);
-        return ((JobCommand.SplitsKnown) effects.readSplits(new StoreJob("j1-1", submission("f"), List.of(), Map.of())))
-                .unstatedLevel();
-    }
-
-    @Test
-    void anOldClientsJobFileShowsItsLevel() {
-        assertEquals(4, levelOfJobFile(false));
-        assertEquals(5, levelOfJobFile(true));
-    }
-
-    @Test
-    void aMasterThatIgnoresLevelsRefusesTheJob() {
-        try (InProcessNetwork network = new InProcessNetwork()) {
-            RpcServices old = new RpcServices().on(ClientProtocol.SUBMIT, (request, caller) -> {
-                new FeatureLevels(1, 5).require(Wire.of(JobSubmission.class).level(request));
-                return CompletableFuture.completedFuture(new ClientProtocol.Submitted("j1-1"));
-            });
-            JobClient client = JobClient.connect(List.of(network.serve(ANY, old).address()), network);
-            RondoException refusal =
-                    assertThrows(RondoException.class, () -> client.submit(submission(JobLevel.stamp("f"))));
-            assertTrue(refusal.getMessage().contains("Upgrade all masters first"), refusal::getMessage);
-        }
-    }
-
     @Test
     void aJobThatIsNewerThanItsWorkersSaysSoAndNeedsNoFinalisedLevel() {
         JobMasterSettings settings = new JobMasterSettings("m", ANY, "host", 4, TIMEOUT, 10, Duration.ofDays(1));
         try (InProcessNetwork network = new InProcessNetwork();
                 Coordination coordination = new MemoryService().connect();
                 JobMaster master = JobMaster.start(
-                        settings, network, coordination, store(FileStore.class, true), new MemorySnapshots())) {
+                        settings, network, coordination, store(FileStore.class), new MemorySnapshots())) {
             JobClient client = JobClient.connect(List.of(master.address()), network);
             String job = client.submit(submission((JobLevel.CURRENT + 1) + ":f"));
             // The master answers at once, since it has a job for the worker to forget.

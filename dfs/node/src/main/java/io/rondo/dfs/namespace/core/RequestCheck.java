@@ -120,7 +120,7 @@ final class RequestCheck {
     }
 
     private static void require(Record whole, String name, Object value) {
-        // Earlier versions and systems other than Linux report no load, and not every node keeps a copy.
+        // Systems other than Linux report no load, and not every node keeps a copy.
         boolean optional =
                 whole instanceof NamespaceRequest.NodeHealth && (name.equals("load") || name.equals("copyLagMillis"));
         require(value != null || optional, whole, name);

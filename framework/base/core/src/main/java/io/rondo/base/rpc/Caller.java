@@ -36,7 +36,7 @@ public record Caller(
             String address,
             BooleanSupplier gone,
             RequestStamp stamp) {
-        this(role, job, name, serial, address, gone, stamp, FeatureLevels.SUPPORTED);
+        this(role, job, name, serial, address, gone, stamp, FeatureLevels.PEERS);
     }
 
     /** A caller without a session. */

@@ -90,7 +90,7 @@ public final class TcpBulkNetwork implements BulkNetwork {
 
     /** @param host what servers with a certificate announce; empty for the address that they listen on */
     public TcpBulkNetwork(PeerRole role, Secrets secrets, String host) {
-        this(new Authentication(role, secrets, host), MAX_IDLE_TIME, FeatureLevels.SUPPORTED);
+        this(new Authentication(role, secrets, host), MAX_IDLE_TIME, FeatureLevels.PEERS);
     }
 
     /** @param maxIdle how long an idle connection is kept */

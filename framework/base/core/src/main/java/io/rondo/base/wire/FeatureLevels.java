@@ -18,13 +18,16 @@ import java.util.regex.Pattern;
  */
 public record FeatureLevels(int oldest, int newest) {
     /**
-     * The levels of this version. A new kind of record needs a higher {@code newest}, and the annotation {@link
-     * Since}.
+     * The levels of stored data that this version reads, and of clusters that it leads. Its {@code oldest} never rises. A new
+     * kind of record needs a higher {@code newest}, and the annotation {@link Since}.
      */
-    public static final FeatureLevels SUPPORTED = new FeatureLevels(1, 8);
+    public static final FeatureLevels SUPPORTED = new FeatureLevels(1, 9);
+
+    /** The levels of the daemons and clients with which this version talks: its own, and that of the release before it. */
+    public static final FeatureLevels PEERS = SUPPORTED.from(8);
 
     /** What nearly every request announces. */
-    private static final String OWN = SUPPORTED.announced();
+    private static final String OWN = PEERS.announced();
 
     private static final Pattern ANNOUNCED = Pattern.compile("(\\d{1,5})-(\\d{1,5})");
     /** Stands for versions without feature levels. */
@@ -43,7 +46,7 @@ public record FeatureLevels(int oldest, int newest) {
     /** Parses {@link #announced}. Null and any other text come from versions without feature levels. */
     public static FeatureLevels parse(String announced) {
         if (OWN.equals(announced)) {
-            return SUPPORTED;
+            return PEERS;
         }
         Matcher levels = ANNOUNCED.matcher(announced == null ? "" : announced);
         return levels.matches()
@@ -101,24 +104,16 @@ public record FeatureLevels(int oldest, int newest) {
         }
     }
 
-    /**
-     * Throws USER {@code wrong-version} if a caller has no level in common with this version. Clients without feature
-     * levels show no other message than that of {@code not-authenticated}, so they get this code.
-     */
+    /** Throws USER {@code wrong-version} if a caller has no level in common with this version. */
     public void requireCommon(FeatureLevels callers) {
-        if (callers.newest == 0) {
-            throw refusal("not-authenticated", "The caller's version of Rondo is older than December 2026");
-        }
         if (callers.newest < oldest || callers.oldest > newest) {
-            throw refusal("wrong-version", "The caller needs the feature levels " + callers);
+            throw RondoException.user(
+                    ErrorCode.WRONG_VERSION,
+                    "The caller needs the feature levels " + callers
+                            + ", and the version that was called supports the feature levels " + this + ". Upgrade the "
+                            + (callers.newest < oldest ? "caller" : "daemon that was called")
+                            + ": see docs/operate/upgrade.md.");
         }
-    }
-
-    private RondoException refusal(String code, String caller) {
-        return RondoException.user(
-                code,
-                caller + ", and the version that was called supports the feature levels " + this
-                        + ". Use the same version on both sides: see docs/operate/upgrade.md.");
     }
 
     /** Returns the levels for use in messages. */

@@ -9,9 +9,4 @@ public final class Release {
             Objects.requireNonNullElse(Release.class.getPackage().getImplementationVersion(), "development");
 
     private Release() {}
-
-    /** Returns the text to show for a daemon that reported {@code version}, which is null or empty up to 0.4.0. */
-    public static String describe(String version) {
-        return version == null || version.isEmpty() ? "0.4.0 or older" : version;
-    }
 }

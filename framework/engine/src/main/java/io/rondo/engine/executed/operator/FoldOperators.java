@@ -55,9 +55,8 @@ final class FoldOperators {
     }
 
     static BatchOperator aggregateResults(OperatorContext context) {
-        boolean passesKeys = context.task().graph().physical().version() >= FoldResults.KEYS_PASS_SINCE_LEVEL;
-        return new FoldResults(
-                fold(context).columnar(), context.output(), passesKeys, context.cursor(), context.batches());
+
+        return new FoldResults(fold(context).columnar(), context.output(), context.cursor(), context.batches());
     }
 
     static BatchOperator topResults(OperatorContext context) {

@@ -18,8 +18,6 @@ import java.util.List;
 
 /** Makes the results of an aggregation of the states that {@link FoldedRows} gives. */
 final class FoldResults implements BatchOperator {
-    /** Texts that pass a function by stay compact, so a later shuffle has other bytes. */
-    static final int KEYS_PASS_SINCE_LEVEL = 8;
 
     private final Cursor cursor;
     private final BatchOperator next;
@@ -33,7 +31,7 @@ final class FoldResults implements BatchOperator {
 
     private record Part(RowGetter states, MapLoop finish, Results results) {}
 
-    FoldResults(Columnar columnar, Layout layout, boolean passesKeys, Cursor cursor, BatchOperator next) {
+    FoldResults(Columnar columnar, Layout layout, Cursor cursor, BatchOperator next) {
         this.cursor = cursor;
         this.next = next;
         this.results = Results.of(layout.values());
@@ -50,7 +48,7 @@ final class FoldResults implements BatchOperator {
         this.combination = result == null
                 ? null
                 : PassingColumns.around(
-                        passesKeys && result instanceof Columnar.ByName named ? named.function() : null,
+                        result instanceof Columnar.ByName named ? named.function() : null,
                         List.of(layout.keys(), Shape.of(Aggregated.class)),
                         layout.values(),
                         results,

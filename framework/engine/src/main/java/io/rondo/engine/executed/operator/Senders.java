@@ -60,10 +60,9 @@ final class Senders {
         if (!groups(context)) {
             return new SinkOperator(context.host().guard(context.shuffle(), sender), sender::flush);
         }
-        GroupingSender<Object, Object> grouping = sender.grouping(
-                context.task().graph().physical().version(),
-                Math.min(MAX_BLOCK_BYTES, 2 * allowed(context)),
-                context.host()::reserve);
+        GroupingSender<Object, Object> grouping =
+                sender.grouping(Math.min(MAX_BLOCK_BYTES, 2 * allowed(context)), context.host()::reserve);
+
         return new SinkOperator(context.host().guard(context.shuffle(), grouping), grouping::finish) {
             @Override
             public void close() {
@@ -79,8 +78,7 @@ final class Senders {
     /** Whether the records go to a reducer under their own keys, which may repeat since no fold has merged them. */
     private static boolean groups(OperatorContext context) {
         Shuffle shuffle = context.shuffle();
-        return context.task().graph().physical().version() >= GroupingSender.SINCE_LEVEL
-                && shuffle.content() == Shuffle.Content.RECORDS
+        return shuffle.content() == Shuffle.Content.RECORDS
                 && context.plan().steps().get(shuffle.step()).action() instanceof Action.Gather gather
                 && gather.reduces()
                 && !gather.format().callsFunctions()

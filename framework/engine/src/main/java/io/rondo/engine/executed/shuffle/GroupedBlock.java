@@ -66,7 +66,7 @@ final class GroupedBlock {
     private int valueBytes;
 
     /**
-     * Null unless runs are counted. Two longs for each key: the bytes of its first value, and {@code repetitions:56 tag:8}. The tag is
+     *  Two longs for each key: the bytes of its first value, and {@code repetitions:56 tag:8}. The tag is
      * the value's length + 1 while the run goes on, and 0 before it has begun.
      */
     private long[] runs;
@@ -91,8 +91,8 @@ final class GroupedBlock {
     @SuppressWarnings("ArrayRecordComponent") // batches are never compared
     private record Logged(int[] keys, byte[] values) {}
 
-    GroupedBlock(ShuffleShape<?, ?> shape, FlatRows flat, long maxBytes, boolean countsRuns) {
-        this.runs = countsRuns ? new long[2 * places.length] : null;
+    GroupedBlock(ShuffleShape<?, ?> shape, FlatRows flat, long maxBytes) {
+        this.runs = new long[2 * places.length];
         this.shape = shape;
         this.flat = flat.withLists();
         this.chunks = new Chunks(this.flat.schema());
@@ -113,11 +113,11 @@ final class GroupedBlock {
         table.add(new Column[] {batch}, Column.ALL_ROWS, count, found);
         if (table.size() > places.length) {
             places = Arrays.copyOf(places, table.size() + table.size() / 2);
-            runs = runs == null ? null : Arrays.copyOf(runs, 2 * places.length);
+            runs = Arrays.copyOf(runs, 2 * places.length);
         }
         records += count;
         System.arraycopy(allValues.numbers, from, batch.numbers, 0, count);
-        int left = runs == null ? count : countRuns(allValues.packed.bytes, count);
+        int left = countRuns(allValues.packed.bytes, count);
         if (left > 0) {
             log(allValues.packed.bytes, left);
         }
@@ -177,14 +177,14 @@ final class GroupedBlock {
 
     /** Whether the block should be sent now. That follows from its records alone. */
     boolean isComplete() {
-        long bytes = table.bytes() + (long) KEY_BYTES * table.size() + (long) Integer.BYTES * logged + 2L * valueBytes;
-        if (runs != null) {
-            // Once the lists of an average key are full, a larger block saves no row, and only leaves the cache.
-            if (valueBytes >= (long) LIST_BYTES * table.size() || records >= MAX_RECORDS) {
-                return true;
-            }
-            bytes += (long) RUN_BYTES * table.size();
+        // Once the lists of an average key are full, a larger block saves no row, and only leaves the cache.
+        if (valueBytes >= (long) LIST_BYTES * table.size() || records >= MAX_RECORDS) {
+            return true;
         }
+        long bytes = table.bytes()
+                + (long) (KEY_BYTES + RUN_BYTES) * table.size()
+                + (long) Integer.BYTES * logged
+                + 2L * valueBytes;
         return bytes >= maxBytes || (table.size() >= TRIAL_KEYS && records < PROMISING * table.size());
     }
 
@@ -212,9 +212,7 @@ final class GroupedBlock {
             sendChunk(partition, target);
         }
         Arrays.fill(places, 0, table.size(), 0);
-        if (runs != null) {
-            Arrays.fill(runs, 0, 2 * table.size(), 0);
-        }
+        Arrays.fill(runs, 0, 2 * table.size(), 0);
         table.clear();
         log.clear();
         records = 0;
@@ -274,7 +272,7 @@ final class GroupedBlock {
 
     /** Makes the rows of one key, whose values lie between the input's position and the key's place. */
     private void addRows(int key, long keySpan, int partition, Scatter.Buckets target) throws IOException {
-        long repetitions = runs == null ? 0 : runs[2 * key + 1] >>> Byte.SIZE;
+        long repetitions = runs[2 * key + 1] >>> Byte.SIZE;
         if (repetitions > 0) {
             int list = in.position;
             int first = skipValue();

@@ -19,11 +19,6 @@ import java.util.function.LongConsumer;
  * so an idle core adds one piece while the next is encoded.
  */
 public final class GroupingSender<K, V> implements Emitter<K, V> {
-    /** Workers of earlier feature levels cannot read lists. */
-    public static final int SINCE_LEVEL = 7;
-
-    /** Those of earlier levels cannot read runs, and expect a repeated task to write the bytes that they would write. */
-    private static final int RUNS_SINCE_LEVEL = 8;
 
     private static final int PIECE_BYTES = 256 << 10;
     private static final int PIECE_ROWS = 16 * Column.BATCH_ROWS;
@@ -40,7 +35,7 @@ public final class GroupingSender<K, V> implements Emitter<K, V> {
     private final Scatter.Buckets target;
     private final long blockBytes;
     private final LongConsumer account;
-    private final boolean countsRuns;
+
     private EncodedRecords piece = new EncodedRecords(4 * PIECE_BYTES);
 
     /** It and the block belong to {@link #adding} until that has been joined. */
@@ -59,14 +54,13 @@ public final class GroupingSender<K, V> implements Emitter<K, V> {
             ShuffleShape<K, V> shape,
             FlatRows flat,
             RowSender<K, V> rows,
-            int level,
             long blockBytes,
             LongConsumer account,
             Scatter.Buckets target) {
         this.shape = shape;
         this.flat = flat;
         this.rows = rows;
-        this.countsRuns = level >= RUNS_SINCE_LEVEL;
+
         this.blockBytes = blockBytes;
         this.account = account;
         this.target = target;
@@ -104,7 +98,7 @@ public final class GroupingSender<K, V> implements Emitter<K, V> {
             return;
         } else if (block == null) {
             account.accept(blockBytes + 3L * PIECE_BYTES); // with the second piece and its spans
-            block = new GroupedBlock(shape, flat, blockBytes, countsRuns);
+            block = new GroupedBlock(shape, flat, blockBytes);
         }
         IdleCores cores = IdleCores.current();
         EncodedRecords full = piece;

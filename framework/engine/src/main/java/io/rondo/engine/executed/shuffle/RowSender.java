@@ -60,8 +60,8 @@ public final class RowSender<K, V> implements Emitter<K, V> {
      * @param blockBytes decides where chunks end
      * @param account is told the memory of a block before the first is made
      */
-    public GroupingSender<K, V> grouping(int level, long blockBytes, LongConsumer account) {
-        return new GroupingSender<>(shape, flat, this, level, blockBytes, account, target);
+    public GroupingSender<K, V> grouping(long blockBytes, LongConsumer account) {
+        return new GroupingSender<>(shape, flat, this, blockBytes, account, target);
     }
 
     /** That of the waiting rows, of their arrays' room to grow, and of their chunks. */

@@ -7,6 +7,6 @@
  * one row of the key and a list of its encoded values. Sorts, spills and merges treat that row like any other. A reducer's
  * {@code ReduceInput} reads the list in place, and {@code UngroupedRun} takes it apart for all others.
  * The sender goes row by row while keys seldom repeat or records are
- * large. It always does so for records in columns, with a partitioner, and in jobs below feature level 7.
+ * large. It always does so for records in columns, and with a partitioner.
  */
 package io.rondo.engine.executed.shuffle;

@@ -15,7 +15,6 @@ import java.util.function.Predicate;
  * @param nodes by their ids; each node comes after the nodes that feed it
  * @param splits the number of splits of each input
  * @param lookups the id of the shuffle that holds a lookup's records, by the step that makes the lookup
- * @param pipelines empty in the plans of 0.5.0, whose steps thus run on their tasks' threads
  */
 public record PhysicalPlan(
         int version,

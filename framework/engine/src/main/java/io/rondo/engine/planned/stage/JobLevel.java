@@ -1,37 +1,28 @@
 package io.rondo.engine.planned.stage;
 
+import io.rondo.base.error.ErrorCode;
+import io.rondo.base.error.RondoException;
 import io.rondo.base.wire.FeatureLevels;
 
 /**
- * The feature level of a job, which is the newest level of the client that planned it. Only a worker that has this level
- * may run the job, and it must write the same map outputs as every other such worker. So a change to plans or shuffles
- * raises the newest level of {@link FeatureLevels#SUPPORTED}.
- *
- * <p>A submission states its level in its fingerprint. Masters of all releases keep the fingerprint, and workers of all
- * releases compare it, so an older worker refuses the job even if an older master assigns it.
+ * The feature level of a job, which a submission states in its fingerprint. It is the newest level of the client that planned
+ * the job, until a master moves the job to its own. Only workers of exactly that level run its tasks, since they must all
+ * write the same map outputs. So a change to plans or shuffles raises the newest level of {@link FeatureLevels#SUPPORTED}.
  */
 public final class JobLevel {
     /** The level of the jobs that this version plans. */
     public static final int CURRENT = FeatureLevels.SUPPORTED.newest();
 
-    /** Up to this level, that of 0.4.0, jobs state no level, and shuffles have a format that this version lacks. */
+    /** Stands for a stored submission that states no level, as up to 0.4.0. */
     public static final int LAST_UNSTATED = 5;
-
-    /** The level of 0.3.0. Earlier workers encode shuffles differently, so they get no job. */
-    private static final int OLDEST = 4;
 
     private static final char SEPARATOR = ':';
 
     private JobLevel() {}
 
-    /** Returns the fingerprint with which this version submits a plan. */
-    public static String stamp(String planFingerprint) {
-        return stamp(CURRENT, planFingerprint);
-    }
-
-    /** Returns the fingerprint of a job that needs workers of this level. */
-    public static String stamp(int level, String planFingerprint) {
-        return Integer.toString(level) + SEPARATOR + planFingerprint;
+    /** Returns the fingerprint of a plan or of a submission with this version's level. */
+    public static String stamp(String fingerprint) {
+        return Integer.toString(CURRENT) + SEPARATOR + unstamp(fingerprint);
     }
 
     /** Returns the fingerprint of a submission's plan. Throws USER {@code wrong-version} if the job is too new. */
@@ -45,6 +36,14 @@ public final class JobLevel {
         FeatureLevels.SUPPORTED.require("The job", level);
     }
 
+    /** The failure of an undecided job whose plan this version cannot run. */
+    public static RondoException tooOld() {
+        return RondoException.user(
+                ErrorCode.WRONG_VERSION,
+                "The job was submitted with a release whose jobs this version cannot run, and has committed nothing."
+                        + " Submit it again with this version.");
+    }
+
     /** Returns the level that a submission's fingerprint states, or else {@link #LAST_UNSTATED}. */
     public static int of(String fingerprint) {
         int end = fingerprint.indexOf(SEPARATOR);
@@ -53,10 +52,5 @@ public final class JobLevel {
         } catch (NumberFormatException e) {
             return LAST_UNSTATED;
         }
-    }
-
-    /** Returns the exact level of a job that states none. */
-    public static int ofUnstated(EarlierSizes sizes) {
-        return sizes.sinceLevel5() ? LAST_UNSTATED : OLDEST;
     }
 }

@@ -32,11 +32,9 @@ import java.util.stream.IntStream;
  * up to the first step that does more than read it, which gets an object of its own.
  */
 public final class Layouts {
-    /** The feature level from which the rows of as-of joins and of single files stay in columns. */
-    private static final int COLUMNS_LEVEL = 7;
 
     private final JobPlan plan;
-    private final int level;
+
     private final NeededComponents needed;
 
     /** The steps whose records reach an output or a user's mapper without another shuffle. */
@@ -56,11 +54,7 @@ public final class Layouts {
     private final Map<Integer, Step> shuffles = new HashMap<>();
 
     public Layouts(JobPlan plan, List<ObjectStep> objectSteps) {
-        this(plan, objectSteps, JobLevel.CURRENT);
-    }
 
-    Layouts(JobPlan plan, List<ObjectStep> objectSteps, int level) {
-        this.level = level;
         this.plan = plan;
         objectSteps.forEach(found -> takingObjects.set(found.step()));
         plan.steps().stream()
@@ -232,15 +226,8 @@ public final class Layouts {
                         start, 0, new Layout(in.keys(), in.values().with(needed.ofSide(step.id(), 0)))));
     }
 
-    /** Whether workers of 0.5.0 may plan the job too, so that this plan must equal theirs. */
-    boolean plansAsEarlierWorkers() {
-        return level < COLUMNS_LEVEL;
-    }
-
     private Optional<RowColumns> asofColumns(Step step, Form.Asof asof) {
-        if (plansAsEarlierWorkers()
-                || after(step).isEmpty()
-                || !Shape.of(asof.leftTime().type()).isImmutable()) {
+        if (after(step).isEmpty() || !Shape.of(asof.leftTime().type()).isImmutable()) {
             return Optional.empty();
         }
         return records(Form.Asof.side(plan, step, false))

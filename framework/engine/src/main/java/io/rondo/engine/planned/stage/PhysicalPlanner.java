@@ -21,17 +21,13 @@ public final class PhysicalPlanner {
 
     /** @throws io.rondo.api.IllegalPlan if records must be held for a lookup, and their types are not known */
     public static StageGraph plan(JobPlan plan, JobSizes sizes) {
-        return plan(plan, sizes, JobLevel.CURRENT);
-    }
 
-    /** Plans a job of this feature level, whose other tasks may run on workers that have no later one. */
-    public static StageGraph plan(JobPlan plan, JobSizes sizes, int level) {
-        Layouts layouts = new Layouts(plan, sizes.objectSteps(), level);
+        Layouts layouts = new Layouts(plan, sizes.objectSteps());
         GraphDraft graph = new StageCutter(plan, sizes, layouts).cut();
         Wiring wiring = new Wiring(graph.nodes(), JoinChoice::needsRows);
         Reasons reasons = new Reasons(plan, sizes.objectSteps(), layouts);
         graph.nodes().forEach(new OperatorChoice(plan, graph.nodes(), layouts, reasons, wiring)::choose);
-        return finish(plan, sizes, graph, wiring, level);
+        return finish(plan, sizes, graph, wiring);
     }
 
     /**
@@ -57,7 +53,7 @@ public final class PhysicalPlanner {
                 wiring.feed(node, sampling(node, wiring));
             }
         }
-        return finish(plan, sizes, graph, wiring, JobLevel.CURRENT);
+        return finish(plan, sizes, graph, wiring);
     }
 
     private static NodeDraft sampling(LogicalNode node, Wiring wiring) {
@@ -68,7 +64,7 @@ public final class PhysicalPlanner {
         return wiring.add(node, OperatorKind.ENCODE).with(((Operation.Send) node.operation()).shuffle());
     }
 
-    private static StageGraph finish(JobPlan plan, JobSizes sizes, GraphDraft graph, Wiring wiring, int level) {
+    private static StageGraph finish(JobPlan plan, JobSizes sizes, GraphDraft graph, Wiring wiring) {
         IntUnaryOperator physical = wiring::firstOperator;
         List<PlanNode> nodes =
                 wiring.finish().stream().map(node -> node.finish(physical)).toList();
@@ -77,7 +73,7 @@ public final class PhysicalPlanner {
         return new StageGraph(
                 plan,
                 new PhysicalPlan(
-                        level,
+                        JobLevel.CURRENT,
                         StageDraft.finish(graph.stages(), physical),
                         nodes,
                         sizes.splits(),

@@ -95,7 +95,6 @@ final class StageCutter {
             source = plan.input(source, 0);
         }
         return source.id() != step.id()
-                && !layouts.plansAsEarlierWorkers()
                 && results[source.id()].stages().size() == 1
                 && layouts.after(source)
                         .filter(rows ->

@@ -15,7 +15,6 @@ import io.rondo.engine.executed.segment.SegmentWriter;
 import io.rondo.engine.executed.segment.TestSegments;
 import io.rondo.engine.executed.sort.Sorter;
 import io.rondo.engine.executed.table.FlatRows;
-import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.plan.cores.IdleCores;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,11 +70,11 @@ class GroupingSenderTest {
     }
 
     private List<SegmentWriter.Written> sent(int cores) throws IOException {
-        return sent(shape, JobLevel.CURRENT, cores, GroupingSenderTest::map);
+        return sent(shape, cores, GroupingSenderTest::map);
     }
 
     private <V> List<SegmentWriter.Written> sent(
-            ShuffleShape<String, V> shape, int level, int cores, Consumer<Emitter<String, V>> map) throws IOException {
+            ShuffleShape<String, V> shape, int cores, Consumer<Emitter<String, V>> map) throws IOException {
         PagedBytes bytes = TestSegments.memory();
         List<SegmentWriter> writers = List.of(new SegmentWriter(bytes), new SegmentWriter(bytes));
         IdleCores lent = IdleCores.open(() -> cores, System::nanoTime);
@@ -84,7 +83,7 @@ class GroupingSenderTest {
                             shape,
                             flat,
                             (partition, chunk) -> writers.get(partition).write(0, chunk))
-                    .grouping(level, blockBytes, memory -> {});
+                    .grouping(blockBytes, memory -> {});
             map.accept(sender);
             sender.finish();
         }
@@ -124,8 +123,8 @@ class GroupingSenderTest {
             }
             lentThreads[0] = IdleCores.current().startedThreads();
         };
-        List<SegmentWriter.Written> alone = sent(shape, JobLevel.CURRENT, 0, map);
-        List<SegmentWriter.Written> helped = sent(shape, JobLevel.CURRENT, 3, map);
+        List<SegmentWriter.Written> alone = sent(shape, 0, map);
+        List<SegmentWriter.Written> helped = sent(shape, 3, map);
 
         assertTrue(lentThreads[0] > 0);
         assertEquals(500_000, helped.get(0).rows() + helped.get(1).rows());
@@ -152,17 +151,6 @@ class GroupingSenderTest {
         }
     }
 
-    /** Such a job may run on workers of 0.6.0 too, and fails if a repeated task writes other bytes. The digests are theirs. */
-    @Test
-    void aJobOfFeatureLevel7GetsTheBytesOfThatLevel() throws IOException {
-        assertEquals(1143908684, sent(shape, 7, 0, out -> map(1, out)).get(0).digest());
-        assertEquals(
-                -2044608135,
-                sent(TestSegments.words(null, 2), 7, 0, out -> ones(400_000, out))
-                        .get(0)
-                        .digest());
-    }
-
     private static void ones(int records, Emitter<String, Long> out) {
         for (int i = 0; i < records; i++) {
             out.emit(i % 2 == 0 ? "frequent" : Integer.toString(i % 1_000), 1L);
@@ -174,7 +162,7 @@ class GroupingSenderTest {
         ShuffleShape<String, Long> words = TestSegments.words(null, 1);
         int records = 140 << 14; // more for one key than a row may have
         SegmentWriter.Written segment =
-                sent(words, JobLevel.CURRENT, 0, out -> ones(records, out)).get(0);
+                sent(words, 0, out -> ones(records, out)).get(0);
         Map<String, Long> sums = new HashMap<>();
         try (Partition partition =
                 TestSegments.sorting(List.of(segment.source()), words, TestSegments.settings(1 << 20, scratch))) {
@@ -197,7 +185,7 @@ class GroupingSenderTest {
     void aReducerMayChangeTheValuesOfARunAndLeaveSomeUnread() throws IOException {
         ShuffleShape<String, byte[]> arrays = new ShuffleShape<>(
                 shape.keys(), Codecs.value(byte[].class), Optional.empty(), Optional.empty(), List.of(), 1);
-        SegmentWriter.Written segment = sent(arrays, JobLevel.CURRENT, 0, out -> {
+        SegmentWriter.Written segment = sent(arrays, 0, out -> {
                     for (int i = 0; i < 40_000; i++) {
                         out.emit("key" + i % 3, new byte[] {(byte) (i % 3)});
                     }
@@ -227,7 +215,7 @@ class GroupingSenderTest {
     }
 
     @Test
-    void aSortedSegmentWithoutListsHasTheBytesOfFeatureLevel6() throws IOException {
+    void sortingASortedSegmentWithoutListsKeepsItsBytes() throws IOException {
         var one = TestSegments.words(null, 1);
         List<SegmentSource> ordered =
                 TestSegments.sent(one, out -> List.of("a", "a", "b").forEach(word -> out.emit(word, 1L)));

@@ -10,6 +10,7 @@ import io.rondo.api.KeyValue;
 import io.rondo.api.Lookup;
 import io.rondo.api.Plan;
 import io.rondo.api.Text;
+import io.rondo.engine.planned.physical.Buffers;
 import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.recorded.Plans;
@@ -19,6 +20,7 @@ import io.rondo.engine.recorded.graph.Step;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,19 +41,17 @@ class StageGraphTest {
                     : sizes.get(step.inputs().get(0)).bytes();
             sizes.add(new JobSizes.StepSize(bytes, 3, List.of()));
         }
+        List<ObjectStep> onObjects = plan.steps().stream()
+                .map(step -> new ObjectStep(step.id(), false, "of the test"))
+                .toList();
         return PhysicalPlanner.plan(
                 plan,
-                new EarlierSizes(
-                                Collections.nCopies(plan.inputs().size(), 2),
-                                sizes,
-                                100,
-                                1 << 20,
-                                16,
-                                false,
-                                false,
-                                List.of(),
-                                true)
-                        .migrated());
+                new JobSizes(
+                        Collections.nCopies(plan.inputs().size(), 2),
+                        sizes,
+                        new Buffers(100, 1 << 20, Buffers.USUAL_BUCKETS),
+                        onObjects,
+                        Set.of()));
     }
 
     /** Each stage with those that it reads and those that it awaits. */
@@ -63,9 +63,8 @@ class StageGraphTest {
                 .collect(Collectors.joining("; "));
     }
 
-    /** Such a client has not looked for functions that can tell a batch from a stream. */
     @Test
-    void aSmallJobOfAnOlderClientCallsItsFunctionsInTurn() {
+    void stepsThatTakeObjectsGetNoColumns() {
         record Box(long number) {}
         StageGraph graph = cut(plan ->
                 read(plan, 1).map(Box::new).filter(box -> box.number() > 0).map(Box::number));

@@ -8,7 +8,7 @@ import java.util.List;
  * What a planning task has chosen: the strategy of a join, or the key ranges of a total order. The master journals it
  * before a stage starts that awaits it, and it never changes.
  *
- * @param content for the tasks of those stages; the master reads only that of a {@link Replanning}
+ * @param content for the tasks of those stages; the master reads only that of a replayed {@link Replanning}
  * @param skipped those of them that are not needed, and have no tasks from now on
  */
 public record Choice(byte[] content, List<Integer> skipped) {

@@ -111,10 +111,9 @@ public final class ClientProtocol {
      * @param failures failures for which the worker may be at fault
      * @param suspicion the same number with less weight for older failures
      * @param isolating whether each job runs as a system user of its own
-     * @param health null if the worker is of an earlier version
-     * @param version for people; "unknown" if the master is of 0.4.0 or older
-     * @param level the newest feature level that the worker supports; 0 from such a master
-     * @param memory null if the worker or the master is of 0.4.0 or older
+     * @param health null if it is not known
+     * @param version for people
+     * @param level the newest feature level that the worker supports
      */
     public record WorkerInfo(
             String worker,
@@ -130,29 +129,7 @@ public final class ClientProtocol {
             WorkerHealth health,
             String version,
             int level,
-            TaskMemory memory) {
-        public WorkerInfo {
-            version = Objects.requireNonNullElse(version, "unknown");
-        }
-
-        /** A worker whose version is not known. */
-        public WorkerInfo(
-                String worker,
-                String host,
-                String bulk,
-                int slots,
-                int running,
-                int outputs,
-                int failures,
-                double suspicion,
-                WorkerState state,
-                boolean isolating,
-                WorkerHealth health) {
-            this(
-                    worker, host, bulk, slots, running, outputs, failures, suspicion, state, isolating, health, null, 0,
-                    null);
-        }
-    }
+            TaskMemory memory) {}
 
     /**
      * Which work a worker gets. The master derives it whenever it is asked.
@@ -236,7 +213,7 @@ public final class ClientProtocol {
             String queue,
             JobWait waiting) {
 
-        /** Earlier versions name no queue. */
+        /** The history of earlier versions names no queue. */
         public JobStatus {
             queue = queue == null || queue.isEmpty() ? QueueRule.personal(user) : queue;
         }
@@ -323,19 +300,6 @@ public final class ClientProtocol {
             String user,
             String first,
             Map<String, String> advice) {
-        /** A failure without advice. */
-        public Failure(
-                String kind,
-                String code,
-                String message,
-                String where,
-                String attempt,
-                String worker,
-                String log,
-                String user,
-                String first) {
-            this(kind, code, message, where, attempt, worker, log, user, first, Map.of());
-        }
 
         /** A failure that no other has preceded. */
         public Failure(
@@ -347,7 +311,7 @@ public final class ClientProtocol {
                 String worker,
                 String log,
                 String user) {
-            this(kind, code, message, where, attempt, worker, log, user, "");
+            this(kind, code, message, where, attempt, worker, log, user, "", Map.of());
         }
 
         /** A failure that is not a kill. */

@@ -32,10 +32,11 @@ public enum JobFeature {
     @Since(5)
     SINGLE_FILES,
 
-    /**
-     * The job states its {@link JobSubmission#level}, by which an earlier master would not choose its workers. Only the
-     * request has this feature: the master drops it, so that the job runs before the level is finalised.
-     */
+    /** Has no effect. Clients of 0.7.0 send it with every job. */
     @Since(6)
-    STATED_LEVEL
+    STATED_LEVEL,
+
+    /** No job has this. A worker's poll names it, so that a master which would give it tasks of a lower level refuses it. */
+    @Since(9)
+    EXACT_LEVEL
 }

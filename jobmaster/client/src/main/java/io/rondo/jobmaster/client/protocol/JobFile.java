@@ -12,10 +12,10 @@ import java.util.List;
  * The large part of a submission.
  *
  * @param splits one for each map task, in the order of the stages
- * @param sizes null unless the client was too old to store a plan
+ * @param sizes null unless the plan is
  * @param positions what the job's first task writes, in order
  * @param replacedInputs what the first task of each stage checks
- * @param plan null in the job of a client up to 0.4.0
+ * @param plan null in a file of 0.4.0 or earlier
  */
 public record JobFile(
         List<InputSplit> splits,
@@ -23,8 +23,8 @@ public record JobFile(
         List<PositionPiece> positions,
         List<ReplacedInput> replacedInputs,
         PhysicalPlan plan) {
-    /** The first fields of the file, which are all that the master reads. */
-    public record Head(List<InputSplit> splits, EarlierSizes sizes) {}
+    /** The first field of the file, which is all that the master reads. */
+    public record Head(List<InputSplit> splits) {}
 
     /** That of a job without incremental or replaced inputs. */
     public JobFile(List<InputSplit> splits, PhysicalPlan plan) {

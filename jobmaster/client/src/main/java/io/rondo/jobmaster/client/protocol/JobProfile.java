@@ -34,29 +34,6 @@ public record JobProfile(
         }
     }
 
-    /** The profile of a job whose map outputs could all be fetched. */
-    public JobProfile(
-            JobStatus status,
-            JobSubmission submission,
-            long millis,
-            List<StageProfile> stages,
-            Timeline timeline,
-            Optional<AttemptRun> firstFailure) {
-        this(status, submission, millis, stages, timeline, firstFailure, Optional.empty(), Optional.empty());
-    }
-
-    /** The profile of a job that has lost no worker. */
-    public JobProfile(
-            JobStatus status,
-            JobSubmission submission,
-            long millis,
-            List<StageProfile> stages,
-            Timeline timeline,
-            Optional<AttemptRun> firstFailure,
-            Optional<Unfetched> unfetched) {
-        this(status, submission, millis, stages, timeline, firstFailure, unfetched, Optional.empty());
-    }
-
     /** The submission's stage with this number; empty for commit work. */
     public Optional<StageSpec> spec(int stage) {
         return submission.stages().stream()

@@ -43,40 +43,10 @@ public record JobSubmission(
         List<StageSpec> stages,
         String submitterSerial,
         List<JobFeature> features) {
-    /** Submissions of earlier versions name no stages. */
+    /** Stored submissions of earlier versions name no stages. */
     public JobSubmission {
         stages = stages.isEmpty() ? StageSpec.mapReduce(mapTasks, reduceTasks) : stages;
         submitterSerial = Objects.requireNonNullElse(submitterSerial, "");
-    }
-
-    /** A job that every release understands. */
-    public JobSubmission(
-            String submission,
-            String name,
-            String user,
-            ProgramCode code,
-            String fingerprint,
-            String jobFile,
-            int mapTasks,
-            int reduceTasks,
-            List<OutputTarget> outputs,
-            Map<String, String> settings,
-            List<StageSpec> stages,
-            String submitterSerial) {
-        this(
-                submission,
-                name,
-                user,
-                code,
-                fingerprint,
-                jobFile,
-                mapTasks,
-                reduceTasks,
-                outputs,
-                settings,
-                stages,
-                submitterSerial,
-                List.of());
     }
 
     /** A job as a client makes it. */
@@ -92,7 +62,20 @@ public record JobSubmission(
             List<OutputTarget> outputs,
             Map<String, String> settings,
             List<StageSpec> stages) {
-        this(submission, name, user, code, fingerprint, jobFile, mapTasks, reduceTasks, outputs, settings, stages, "");
+        this(
+                submission,
+                name,
+                user,
+                code,
+                fingerprint,
+                jobFile,
+                mapTasks,
+                reduceTasks,
+                outputs,
+                settings,
+                stages,
+                "",
+                List.of());
     }
 
     /** A job with one shuffle or none. */
@@ -138,9 +121,6 @@ public record JobSubmission(
 
     /** A job with this setting shares no process with other jobs. The value names what its code uses that requires this. */
     public static final String OWN_PROCESS = "rondo.own-process";
-
-    /** Clients up to 0.4.0 set this for Hadoop's jobs. It has no effect. */
-    public static final String SERIES = "rondo.job-series";
 
     /** The directory of all job files. */
     public static final String FILES = StorePath.ENGINE_DIRECTORY + "/jobs";
@@ -218,8 +198,8 @@ public record JobSubmission(
                 used);
     }
 
-    /** The same job with other stages, which read the same splits. */
-    JobSubmission planned(String stamped, List<StageSpec> specs) {
+    /** The same job with another fingerprint, and stages that read the same splits. */
+    public JobSubmission planned(String stamped, List<StageSpec> specs) {
         int others = specs.stream()
                 .filter(stage -> stage.kind() != StageKind.MAP)
                 .mapToInt(StageSpec::tasks)
@@ -245,14 +225,14 @@ public record JobSubmission(
         return job + "-" + submission;
     }
 
-    /** The job's {@link JobLevel}; for a client that states none, the highest that it can be. */
+    /** The job's {@link JobLevel}. */
     public int level() {
         return JobLevel.of(fingerprint);
     }
 
-    /** False for the job of a client up to 0.4.0, until a master has {@link Replanning#adopt adopted} it. */
-    public boolean statesLevel() {
-        return level() > JobLevel.LAST_UNSTATED;
+    /** The same job at this version's level. */
+    public JobSubmission atCurrentLevel() {
+        return planned(JobLevel.stamp(fingerprint), stages);
     }
 
     /** How long a task may make no progress before it fails; zero for ever. */

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public record LostWorkers(List<String> names, int attempts, long millis) {
     private static final int MAX_NAMES = 10;
 
-    /** Masters up to 0.6.0 leave the name out. */
+    /** The journals and histories of 0.6.0 and earlier lack the name. */
     private static final Pattern MESSAGE = Pattern.compile("its worker (?:(.+) )?is gone");
 
     /** @param worker ran the attempt, or has taken over its output */

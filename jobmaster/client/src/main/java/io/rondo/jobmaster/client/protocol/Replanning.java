@@ -5,9 +5,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * How the job of a client up to 0.4.0 gets the stages of this version, which may differ from those that it was
- * submitted with. The master loads no user's class, so it puts a planning stage first. That stage's task runs the planner,
- * and its {@link Choice} has the stages that replace the submitted ones.
+ * How the masters of 0.5.0 to 0.7.0 have journaled the job of a client up to 0.4.0: with a planning stage first, whose
+ * {@link Choice} has the stages that replace the submitted ones. It serves only to replay their journals.
  *
  * @param stages as the planner has cut them
  */
@@ -17,15 +16,10 @@ public record Replanning(List<StageSpec> stages) {
 
     private static final StageSpec FIRST = new StageSpec(STAGE, "plan", 1, List.of(), List.of(), false);
 
-    /**
-     * Returns an earlier client's submission as a master journals it.
-     *
-     * @param stamped the fingerprint with the master's level, which keeps the job from earlier workers
-     * @param finalised whether all masters know that a choice can replace stages. Otherwise the stages stay
-     */
-    public static JobSubmission adopt(JobSubmission job, String stamped, boolean finalised) {
+    /** Returns the submission as it was after a restart, with the fingerprint that the restart has given it. */
+    public static JobSubmission adopt(JobSubmission job, String stamped) {
         List<StageSpec> stages = job.stages();
-        if (finalised && !job.settings().containsKey(JobSubmission.HADOOP_JOB)) { // whose two stages never change
+        if (!job.settings().containsKey(JobSubmission.HADOOP_JOB)) { // whose two stages never change
             stages = afterFirst(stages.stream()
                     .filter(stage -> stage.kind() == StageKind.MAP)
                     .map(map -> new StageSpec(
@@ -35,20 +29,9 @@ public record Replanning(List<StageSpec> stages) {
         return job.planned(stamped, stages);
     }
 
-    /** Whether a job gets, or has got, its stages from a worker. */
+    /** Whether a job has that planning stage. */
     public static boolean isUsedBy(JobSubmission job) {
         return job.stages().get(0).number() == STAGE;
-    }
-
-    /** The stages, with their descriptions if a choice has room for those. */
-    public Choice asChoice() {
-        Wire<Replanning> wire = Wire.of(Replanning.class);
-        byte[] content = wire.encode(this);
-        if (content.length > Choice.MAX_BYTES) {
-            content = wire.encode(new Replanning(
-                    stages.stream().map(stage -> stage.withSteps(0)).toList()));
-        }
-        return new Choice(content, List.of());
     }
 
     /** The submission with the stages of its first task's choice. Throws a WireException if the choice has none. */

@@ -77,36 +77,6 @@ public record StageProfile(
         }
     }
 
-    /** A profile without a largest task. */
-    public StageProfile(
-            int number,
-            long span,
-            long ended,
-            int finished,
-            Spread millis,
-            Spread bytes,
-            Spread records,
-            Map<String, Long> counters,
-            Optional<LongestTask> longest,
-            Optional<WorkerPace> slowest,
-            int wasted,
-            long wastedMillis) {
-        this(
-                number,
-                span,
-                ended,
-                finished,
-                millis,
-                bytes,
-                records,
-                counters,
-                longest,
-                slowest,
-                wasted,
-                wastedMillis,
-                Optional.empty());
-    }
-
     public String name() {
         return StageKind.nameOf(number);
     }

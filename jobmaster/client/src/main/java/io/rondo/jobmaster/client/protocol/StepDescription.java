@@ -43,10 +43,6 @@ public record StepDescription(
         this(verb, names, moreNames, note, file, line, runs, 0);
     }
 
-    public StepDescription(String verb, List<String> names, int moreNames, String note, String file, int line) {
-        this(verb, names, moreNames, note, file, line, "");
-    }
-
     /** The rows that it has passed on or written, by the counters of its stage or of an attempt. */
     public Optional<Long> rows(Map<String, Long> counters) {
         return Optional.ofNullable(counters.get(StepRows.counter(rowCounter)));

@@ -11,7 +11,7 @@ import io.rondo.engine.planned.stage.JobLimits;
  * @param singleHeap the same for a process that runs one attempt
  * @param engine the part of {@code sharedHeap} for the engine's tables, sorts and buffers
  * @param slotHeap what each task adds to the heap of a job with fewer tasks than slots; 0 if the worker sizes every
- *     process for all slots, as 0.5.0 does
+ *     process for all slots
  */
 public record TaskMemory(long total, long sharedHeap, long singleHeap, long engine, long slotHeap) {
     /** The part of a heap that the engine uses by default. */

@@ -67,10 +67,7 @@ public final class WorkerProtocol {
      * @param leaving whether the worker wants to stop and is to be drained
      * @param isolating whether each job runs as a system user of its own
      * @param health null if it is not known
-     * @param version null up to 0.4.0
-     * @param memory null up to 0.4.0
-     * @param required what the master must understand; null up to 0.4.0. A master of 0.4.0 thus refuses a later worker,
-     *     which it would mix with earlier ones in one job
+     * @param required what the master must understand
      */
     public record Poll(
             String worker,
@@ -119,7 +116,7 @@ public final class WorkerProtocol {
                     health,
                     version,
                     memory,
-                    JobFeature.STATED_LEVEL);
+                    JobFeature.EXACT_LEVEL);
         }
 
         /** A poll that tells nothing of the machine. */
@@ -374,18 +371,13 @@ public final class WorkerProtocol {
 
     /**
      * @param known the version of the last reply, or less than 0
-     * @param located the maps whose locations the caller knows, as {@link java.util.BitSet#toByteArray} encodes them
+     * @param located empty; it only keeps its position
      * @param stage whose map outputs or choice the caller wants
-     * @param cursor asks for the {@link LocationLog} in place of a list. Null up to 0.5.0, whose masters ignore it
+     * @param cursor how much of the {@link LocationLog} the caller has; null if it wants only the choice
      */
     public record LocateMaps(String job, long known, byte[] located, int stage, LocationLog.Cursor cursor) {
-        public LocateMaps(String job, long known, byte[] located, int stage) {
-            this(job, known, located, stage, null);
-        }
-
-        /** Asks for the first map stage. */
-        public LocateMaps(String job, long known, byte[] located) {
-            this(job, known, located, StageKind.MAP.stage());
+        public LocateMaps(String job, long known, int stage, LocationLog.Cursor cursor) {
+            this(job, known, new byte[0], stage, cursor);
         }
     }
 
@@ -395,16 +387,17 @@ public final class WorkerProtocol {
      * @param version for the next request; less than 0 if there are more locations already
      * @param skipped whether a choice has left the stage without tasks
      * @param choice of a planning stage that is done; else null
-     * @param log takes the place of {@code maps} unless it is null
+     * @param maps empty; it only keeps its position
+     * @param log null if the stage has no map outputs, or the job needs them no more
      */
     public record MapLocations(
             long version, boolean jobOver, List<MapLocation> maps, boolean skipped, Choice choice, LocationLog log) {
-        public MapLocations(long version, boolean jobOver, List<MapLocation> maps, boolean skipped, Choice choice) {
-            this(version, jobOver, maps, skipped, choice, null);
+        public MapLocations(long version, LocationLog log) {
+            this(version, false, List.of(), false, null, log);
         }
 
-        public MapLocations(long version, boolean jobOver, List<MapLocation> maps) {
-            this(version, jobOver, maps, false, null);
+        public MapLocations(long version, boolean jobOver, boolean skipped, Choice choice) {
+            this(version, jobOver, List.of(), skipped, choice, null);
         }
 
         /** Whether a caller who knows this version has to be answered now. */

@@ -28,13 +28,13 @@ final class JobFeatures {
         return switch (feature) {
             case BUCKETS -> uris(job).anyMatch(BucketStorage::isInBucket);
             case JVM_PER_TASK -> Boolean.parseBoolean(job.settings().get(SettingKey.JVM_PER_TASK.key()));
-            // Hadoop's jobs that state these things are taken below the level too, as by earlier releases.
-            case TASK_REQUESTS -> new TaskRequests(job.settings()).any() && !uses(job, JobFeature.HADOOP_JOBS);
+
+            case TASK_REQUESTS -> new TaskRequests(job.settings()).any();
             case SINGLE_FILES -> job.outputs().stream().anyMatch(PlannedOutput::singleFile);
             case POSITIONS -> !job.positions().isEmpty();
             case REPLACED_INPUTS -> !job.replacedInputs().isEmpty();
             case HADOOP_JOBS -> connectors(job).anyMatch(HadoopConnector.class::isInstance);
-            case STATED_LEVEL -> false; // JobClient adds it to the request
+            case STATED_LEVEL, EXACT_LEVEL -> false;
         };
     }
 

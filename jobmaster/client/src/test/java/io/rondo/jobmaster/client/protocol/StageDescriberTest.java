@@ -13,8 +13,9 @@ import io.rondo.api.Program;
 import io.rondo.api.Reducer;
 import io.rondo.api.Text;
 import io.rondo.base.wire.Wire;
-import io.rondo.engine.planned.stage.EarlierSizes;
+import io.rondo.engine.planned.physical.Buffers;
 import io.rondo.engine.planned.stage.JobSizes;
+import io.rondo.engine.planned.stage.ObjectStep;
 import io.rondo.engine.planned.stage.PhysicalPlanner;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -23,6 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,17 +40,14 @@ class StageDescriberTest {
 
     private static List<StageSpec> stages(Consumer<Plan> program) {
         JobPlan plan = Plans.defineWithLines((steps, args) -> program.accept(steps), List.of(), Map.of());
-        JobSizes sizes = new EarlierSizes(
-                        Collections.nCopies(plan.inputs().size(), 1),
-                        Collections.nCopies(plan.steps().size(), new JobSizes.StepSize(1, 1, List.of())),
-                        100,
-                        1 << 20,
-                        16,
-                        false,
-                        false,
-                        List.of(),
-                        true)
-                .migrated();
+        JobSizes sizes = new JobSizes(
+                Collections.nCopies(plan.inputs().size(), 1),
+                Collections.nCopies(plan.steps().size(), new JobSizes.StepSize(1, 1, List.of())),
+                new Buffers(100, 1 << 20, Buffers.USUAL_BUCKETS),
+                plan.steps().stream()
+                        .map(step -> new ObjectStep(step.id(), false, "of the test"))
+                        .toList(),
+                Set.of());
         return new StageNumbers(PhysicalPlanner.plan(plan, sizes)).specs();
     }
 

@@ -39,7 +39,7 @@ final class CommandRules {
         } else if (command instanceof JobCommand.ListJobs list) {
             require(list.filter() != null, "the filter is missing");
         } else if (command instanceof JobCommand.LocateMaps locate) {
-            require(locate.located() != null, "the set of known maps is missing");
+
             require(locate.cursor() == null || locate.cursor().pages() >= 0, "the number of known pages is negative");
         }
     }

@@ -89,10 +89,10 @@ record Job(
     }
 
     /**
-     * The job with new stages and none of its results. Its attempts get higher numbers than all before, whose staged
+     * The job at another level, with none of its results. Its attempts get higher numbers than all before, whose staged
      * files and rows are still there, and whose reports may still arrive.
      */
-    Job restarted(JobSubmission adopted) {
+    Job restarted(JobSubmission upgraded) {
         int tried = 0;
         for (Stage stage : graph().all()) {
             for (Task task : tasks(stage).tasks(Condition.TRIED)) {
@@ -102,11 +102,11 @@ record Job(
         return new Job(
                 id,
                 number,
-                adopted,
+                upgraded,
                 submitted,
-                current.noted("The job has started again on the upgraded workers."),
+                tried == 0 ? current : current.noted("The job has started again on the upgraded workers."),
                 commitment,
-                JobStages.of(adopted.stages()),
+                JobStages.of(upgraded.stages()),
                 outputTasks,
                 Map.of(),
                 Map.of(),
@@ -266,12 +266,13 @@ record Job(
         return new AttemptId(id, stage, task, first + tasks(stage).at(task).tried());
     }
 
-    /**
-     * Whether only workers up to 0.4.0 may work for the job: see {@link JobAdoption}. That includes the reservations,
-     * because a worker keeps the submission that it has seen. Any worker can commit or abort the job.
-     */
-    boolean needsEarlierWorkers() {
-        return (state() == JobState.RESERVING || state() == JobState.RUNNING) && !submission.statesLevel();
+    /** Whether it runs tasks or will do so. Afterwards only its commit or its abort is left. */
+    boolean runsTasks() {
+        return state() == JobState.RESERVING || state() == JobState.RUNNING;
+    }
+
+    boolean hasStartedATask() {
+        return graph().all().stream().anyMatch(stage -> tasks(stage).count(Condition.TRIED) > 0);
     }
 
     /** Null if there is no such task. */

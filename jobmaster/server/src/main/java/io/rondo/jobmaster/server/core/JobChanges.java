@@ -1,8 +1,10 @@
 package io.rondo.jobmaster.server.core;
 
 import io.rondo.dfs.model.ChunkRef;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.Choice;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
@@ -76,9 +78,13 @@ final class JobChanges {
             return job.at(job.current().noted(noted.note()));
         }
         if (record instanceof JobRecord.Restarted restarted) {
-            require(job.needsEarlierWorkers() && job.running().isEmpty(), "it cannot start again");
+            require(job.runsTasks() && job.running().isEmpty(), "it cannot start again");
             require(restarted.fingerprint() != null, "the record has no fingerprint");
-            return job.restarted(Replanning.adopt(job.submission(), restarted.fingerprint(), true));
+            JobSubmission before = job.submission();
+            return job.restarted(
+                    before.level() > JobLevel.LAST_UNSTATED
+                            ? before.planned(restarted.fingerprint(), before.stages())
+                            : Replanning.adopt(before, restarted.fingerprint()));
         }
         return changeTask(job, record);
     }

@@ -27,7 +27,7 @@ public sealed interface JobCommand {
     /** @param levels those that the worker supports */
     record Poll(WorkerProtocol.Poll poll, FeatureLevels levels) implements JobCommand {
         public Poll(WorkerProtocol.Poll poll) {
-            this(poll, FeatureLevels.SUPPORTED);
+            this(poll, FeatureLevels.PEERS);
         }
     }
 
@@ -36,8 +36,16 @@ public sealed interface JobCommand {
     /** Advances a job to its next state if that is possible. */
     record Advance(String job) implements JobCommand {}
 
-    /** Sent at regular intervals. */
-    record Tick() implements JobCommand {}
+    /**
+     * Sent at regular intervals.
+     *
+     * @param mastersUpgraded whether all masters that run have this version's feature level
+     */
+    record Tick(boolean mastersUpgraded) implements JobCommand {
+        public Tick() {
+            this(true);
+        }
+    }
 
     /** @param user the user who kills the job */
     record Kill(String job, String reason, String user) implements JobCommand {}
@@ -51,16 +59,8 @@ public sealed interface JobCommand {
 
     record ChangeQueues(QueueProtocol.ChangeQueues change) implements JobCommand {}
 
-    /**
-     * The hosts near each split have been read from the job file.
-     *
-     * @param unstatedLevel the job's level according to that file, in case its submission states none; 0 if unknown
-     */
-    record SplitsKnown(String job, List<List<String>> hosts, int unstatedLevel) implements JobCommand {
-        public SplitsKnown(String job, List<List<String>> hosts) {
-            this(job, hosts, 0);
-        }
-    }
+    /** The hosts near each split have been read from the job file. */
+    record SplitsKnown(String job, List<List<String>> hosts) implements JobCommand {}
 
     /** A step of all outputs in Rondo's store is done. */
     record StoreDone(String job, OutputStep step) implements JobCommand {}
@@ -116,9 +116,5 @@ public sealed interface JobCommand {
 
     record Describe(String job) implements JobCommand {}
 
-    record LocateMaps(String job, byte[] located, int stage, LocationLog.Cursor cursor) implements JobCommand {
-        public LocateMaps(String job, byte[] located, int stage) {
-            this(job, located, stage, null);
-        }
-    }
+    record LocateMaps(String job, int stage, LocationLog.Cursor cursor) implements JobCommand {}
 }

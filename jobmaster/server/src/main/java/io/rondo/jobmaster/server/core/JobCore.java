@@ -47,7 +47,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     private final JobMasterState state = new JobMasterState();
     private final Workers workers = new Workers();
     private final WorkerExpiry expiry;
-    private final JobAdoption adoption;
+    private final JobUpgrade upgrade;
     private final PollHandler polls;
     private final LiveProgress live = new LiveProgress();
     private final JobLifecycle lifecycle;
@@ -63,6 +63,9 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     private final List<String> ended = new ArrayList<>();
 
     private final Map<JobState, Long> endedInTerm = new EnumMap<>(JobState.class);
+
+    /** Whether a job has started again since the last snapshot: see {@link JobUpgrade}. */
+    private boolean restarted;
 
     /** As a session keeps it; both are null for {@link Acknowledged}. Components are appended, never reordered. */
     record ReplyToChange(Submitted submitted, JobStatus killed) {}
@@ -102,7 +105,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
         this.retention = new JobRetention(keepJobs);
         this.expiry = new WorkerExpiry(state, workers, workerTimeoutMillis);
 
-        this.adoption = new JobAdoption(state, workers, expiry, clusterLevel);
+        this.upgrade = new JobUpgrade(state, workers, retries, clusterLevel);
         this.polls = new PollHandler(epoch, state, workers, stragglers, migrations, shares, live, retries);
         this.queries = new JobQueries(epoch, state, workers, live, migrations, shares);
         this.locations = new LocationQueries(epoch, workers);
@@ -131,7 +134,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
                         JobCommand.ListManifests.class,
                         (list, now) -> CommandResult.reply(queries.manifests(queries.job(list.job()), list.from())))
                 // from the master itself
-                .on(JobCommand.Tick.class, (tick, now) -> tick(now))
+                .on(JobCommand.Tick.class, this::tick)
                 .on(JobCommand.Advance.class, (advance, now) -> advance(state.job(advance.job()), now))
                 .on(JobCommand.SplitsKnown.class, (known, now) -> splitsKnown(known))
                 .on(JobCommand.StoreDone.class, this::storeDone)
@@ -176,8 +179,8 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     }
 
     private CommandResult<JobRecord, JobEffect> advance(Job job, long now) {
-        List<JobRecord> restart = job == null ? List.of() : adoption.restartIfStranded(job, now);
-        return restart.isEmpty() ? lifecycle.advance(job, now) : changed(restart);
+        List<JobRecord> end = job == null ? List.of() : JobUpgrade.endIfTooOld(job, now);
+        return end.isEmpty() ? lifecycle.advance(job, now) : changed(end);
     }
 
     private CommandResult<JobRecord, JobEffect> report(Reports batch, long now) {
@@ -200,11 +203,10 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
 
     private CommandResult<JobRecord, JobEffect> splitsKnown(JobCommand.SplitsKnown known) {
         Job job = state.job(known.job());
-        if (job == null || job.isOver()) {
-            return Results.unchanged();
+        if (job != null && !job.isOver()) {
+            polls.splitsKnown(job, known.hosts());
         }
-        polls.splitsKnown(job, known.hosts());
-        return workers.levelRead(job, known.unstatedLevel()) ? Results.only(wakeups.all()) : Results.unchanged();
+        return Results.unchanged();
     }
 
     private CommandResult<JobRecord, JobEffect> submit(JobCommand.Submit submit, long now) {
@@ -217,7 +219,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
         memory.requireRoom(state.active(), submission);
         String id = "j" + epoch + "-" + (Math.max(state.submissions(), submit.above()) + 1);
         List<JobRecord> records = new ArrayList<>();
-        records.add(new JobSubmitted(id, adoption.admit(submission, now), now));
+        records.add(new JobSubmitted(id, upgrade.admit(submission), now));
         List<JobEffect> effects = new ArrayList<>();
         effects.add(new JobEffect.ReserveInStore(id));
         effects.add(new JobEffect.ReadSplits(id));
@@ -258,11 +260,14 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
      * Notices what depends on time: silent workers, pauses that are over, slow tasks, and user code that had enough
      * time to stop. It also keeps the jobs within the memory.
      */
-    private CommandResult<JobRecord, JobEffect> tick(long now) {
+    private CommandResult<JobRecord, JobEffect> tick(JobCommand.Tick tick, long now) {
         List<JobRecord> records = new ArrayList<>(expiry.tick(now));
         records.addAll(memory.failLargest(state.active(), now));
         if (records.isEmpty() && expiry.gracePeriodOver(now)) {
             state.active().forEach(job -> records.addAll(lifecycle.refuseIfTooLarge(job, now)));
+        }
+        if (records.isEmpty() && expiry.gracePeriodOver(now) && tick.mastersUpgraded()) {
+            state.active().forEach(job -> records.addAll(upgrade.restartIfStranded(job, now)));
         }
         shares.tick(now);
         if (records.isEmpty()) { // otherwise an attempt might be ended twice
@@ -389,8 +394,8 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
             memory.forget(record.job());
             locations.forget(record.job());
         } else if (record instanceof JobRecord.Restarted) {
-            polls.forget(record.job());
             locations.forget(record.job());
+            restarted = true;
         }
     }
 
@@ -443,7 +448,13 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     }
 
     @Override
+    public boolean wantsSnapshot() {
+        return restarted;
+    }
+
+    @Override
     public SnapshotPages capture() {
+        restarted = false;
         return state.capture();
     }
 

@@ -22,7 +22,6 @@ import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
 import io.rondo.jobmaster.server.core.JobRecord.StateChanged;
 import io.rondo.jobmaster.server.core.JobRecord.StoreStepDone;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -97,7 +96,7 @@ final class JobLifecycle {
     /** Whether an effect is still needed, as the job may have advanced. */
     static boolean isNeeded(JobEffect effect, Job job) {
         if (effect instanceof JobEffect.ReadSplits) {
-            return !job.isOver(); // commit work needs the job's level too
+            return job.runsTasks();
         }
         if (effect instanceof JobEffect.FinishInStore) {
             return job.state() == JobState.COMMITTING && job.committed()
@@ -191,7 +190,7 @@ final class JobLifecycle {
      */
     List<JobRecord> refuseIfTooLarge(Job job, long now) {
         OptionalLong largest = job.state() == JobState.RUNNING ? workers.tooSmallFor(job) : OptionalLong.empty();
-        if (largest.isEmpty() || hasStartedATask(job)) {
+        if (largest.isEmpty() || job.hasStartedATask()) {
             return List.of();
         }
         String message = "The job asks for "
@@ -199,12 +198,6 @@ final class JobLifecycle {
                 + " for each task, and the largest worker has " + Quantities.bytes(largest.getAsLong())
                 + " for tasks. Lower rondo.task-memory, or add a larger worker.";
         return abort(job, new Failure("RESOURCE", "too-much-memory", message, "", "", "", ""), now);
-    }
-
-    private static boolean hasStartedATask(Job job) {
-        return Arrays.stream(job.stageNumbers())
-                .anyMatch(stage ->
-                        stage != StageKind.OUTPUT.stage() && job.tasks(stage).count(StageTasks.Condition.TRIED) > 0);
     }
 
     /** Begins to abort a job, unless it is over or decided. */

@@ -169,7 +169,7 @@ final class JobQueries {
                 worker.isolating(),
                 worker.health(),
                 worker.version(),
-                worker.levels().newest(),
+                worker.level(),
                 worker.memory());
     }
 

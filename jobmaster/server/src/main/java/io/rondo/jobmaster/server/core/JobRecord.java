@@ -172,7 +172,7 @@ public sealed interface JobRecord
     }
 
     /**
-     * A job of earlier workers starts again on current ones. It loses all tasks, and keeps its reserved outputs.
+     * A job starts again on upgraded workers: see {@link JobUpgrade}. It loses all tasks, and keeps its reserved outputs.
      *
      * @param fingerprint states the job's level from now on
      */

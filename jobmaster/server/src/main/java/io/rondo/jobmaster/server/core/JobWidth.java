@@ -1,7 +1,6 @@
 package io.rondo.jobmaster.server.core;
 
 import io.rondo.jobmaster.client.protocol.JobSubmission;
-import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.TaskMemory;
@@ -29,7 +28,7 @@ final class JobWidth {
     static int atFirst(Job job, Workers.Worker worker, RetryPolicy retries) {
         TaskMemory memory = worker.memory();
         JobSubmission submission = job.submission();
-        if (memory == null || memory.slotHeap() == 0 || Replanning.isUsedBy(submission)) {
+        if (memory == null || memory.slotHeap() == 0) {
             return TaskMemory.ALL_SLOTS;
         }
         TaskRequests asked = submission.requests();

@@ -1,14 +1,11 @@
 package io.rondo.jobmaster.server.core;
 
-import io.rondo.base.error.ErrorCode;
 import io.rondo.base.leader.CommandResult;
 import io.rondo.base.wire.FeatureLevels;
-import io.rondo.base.wire.Release;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.HeldOutputs;
-import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskRequests;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
@@ -62,10 +59,7 @@ final class PollHandler {
     }
 
     void splitsKnown(Job job, List<List<String>> hosts) {
-        // New stages may take several inputs in another order than that of the job file.
-        if (!Replanning.isUsedBy(job.submission())) {
-            localMaps.put(job.id(), MapLocality.byStage(job.submission().stages(), hosts));
-        }
+        localMaps.put(job.id(), MapLocality.byStage(job.submission().stages(), hosts));
     }
 
     void forget(String job) {
@@ -87,7 +81,7 @@ final class PollHandler {
                 Set.copyOf(poll.running()),
                 poll.isolating(),
                 poll.health(),
-                Release.describe(poll.version()),
+                poll.version(),
                 levels,
                 poll.memory());
         JobEffect[] advances = abortsThatMayEnd(workers.find(worker.id()), worker);
@@ -95,7 +89,7 @@ final class PollHandler {
         List<JobRecord> records =
                 missing(poll, now).limit(Results.MAX_LOST).collect(Collectors.toCollection(ArrayList::new));
         boolean more = records.size() == Results.MAX_LOST; // the worker must list its outputs again
-        records.addAll(abortMisassigned(worker, poll, now));
+
         if (poll.leaving() && !state.draining().contains(worker.id())) {
             records.add(new Draining(worker.id(), true, now));
         }
@@ -129,30 +123,6 @@ final class PollHandler {
             Optional<Failure> failure = RetryPolicy.ofLostAttempts(job.task(id));
             if (failure.isPresent() && job.undecided()) {
                 return JobLifecycle.abort(job, failure.get(), now);
-            }
-        }
-        return List.of();
-    }
-
-    /**
-     * Aborts a job of which an older master has given tasks to a worker that cannot run it. Repeating those tasks would
-     * not suffice, since others may have read their outputs. A worker itself refuses a job that states too high a level.
-     */
-    private List<JobRecord> abortMisassigned(Workers.Worker worker, WorkerProtocol.Poll poll, long now) {
-        for (String id : poll.jobs()) {
-            Job job = state.job(id);
-            if (job != null
-                    && !job.submission().statesLevel()
-                    && workers.knowsLevel(job)
-                    && !worker.hasLevel(workers.levelFor(job))) {
-                String message = "An older master gave tasks of this job to " + worker.id()
-                        + ", whose version lacks the job's feature level " + workers.levelFor(job)
-                        + ". Submit the job again.";
-                List<JobRecord> abort = JobLifecycle.abort(
-                        job, new Failure("USER", ErrorCode.WRONG_VERSION.text(), message, "", "", "", ""), now);
-                if (!abort.isEmpty()) {
-                    return abort;
-                }
             }
         }
         return List.of();

@@ -29,7 +29,7 @@ final class QueueQueries {
     /** Null until it is needed; it is the same for all jobs of a list. */
     private String holders;
 
-    /** By a job's level and its need for earlier workers: the workers that are not being drained, and whether they can run it. */
+    /** By a job's level and whether it still runs tasks: the workers that are not being drained, and whether they can run it. */
     private final Map<Map.Entry<Integer, Boolean>, Map<Boolean, List<Workers.Worker>>> byNeeds = new HashMap<>();
 
     QueueQueries(JobMasterState state, Workers workers, ShareTree shares, long now) {
@@ -79,7 +79,7 @@ final class QueueQueries {
 
     private List<Workers.Worker> workersFor(Job job, boolean able) {
         return byNeeds.computeIfAbsent(
-                        Map.entry(workers.levelFor(job), job.needsEarlierWorkers()),
+                        Map.entry(job.submission().level(), job.runsTasks()),
                         needs -> workers.all().stream()
                                 .filter(worker ->
                                         worker.slots() > 0 && !state.draining().contains(worker.id()))
@@ -96,12 +96,13 @@ final class QueueQueries {
     }
 
     private String otherVersion(Job job, String others) {
-        if (job.needsEarlierWorkers() && !workersFor(job, false).stream().allMatch(Workers.Worker::isEarlier)) {
-            return "a worker of 0.4.0: the job began before the upgrade. It starts again on the new workers once no old one"
-                    + " is left and you have run bin/ring upgrade finalise";
+        int level = job.submission().level();
+        if (workersFor(job, false).stream().anyMatch(worker -> worker.level() > level)) {
+            return "a worker of the release that began the job. It starts again on the upgraded workers once all masters"
+                    + " and workers are upgraded";
         }
-        return "a newer worker: the job has the feature level " + workers.levelFor(job) + ", and the version of "
-                + others + " is too old (see bin/jobs workers)";
+        return "a newer worker: the job has the feature level " + level + ", and the version of " + others
+                + " is too old (see bin/jobs workers)";
     }
 
     private JobWait noWorkers(Job job, int tasks) {

@@ -9,7 +9,6 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.FailedFetch;
-import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
@@ -110,7 +109,7 @@ final class ReportHandler {
                 cancelOthers(task, id);
             }
         } else if (report instanceof Report.Planned planned) {
-            planned(job, task, planned);
+            planned(task, planned);
         } else if (report instanceof Report.OutputDone done) {
             OutputStep step = OutputStep.after(Job.actionOf(id.task()));
             Optional<String> receipt =
@@ -126,17 +125,8 @@ final class ReportHandler {
         LateRecords.failure(job, late).ifPresent(failure -> abort(job, failure));
     }
 
-    private void planned(Job job, Task task, Report.Planned planned) {
+    private void planned(Task task, Report.Planned planned) {
         AttemptId id = planned.attempt();
-        try {
-            if (id.stage() == Replanning.STAGE) {
-                SubmissionRules.checkReplanned(job.submission(), planned.choice());
-            }
-        } catch (RondoException refused) {
-            end(id, AttemptEnd.FAILED, "no job can have the stages that it has planned");
-            abort(job, ofProgram(refused.code(), refused.getMessage(), id));
-            return;
-        }
         records.add(new JobRecord.Planned(id, planned.choice(), now));
         cancelOthers(task, id);
     }

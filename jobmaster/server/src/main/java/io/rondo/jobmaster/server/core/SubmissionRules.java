@@ -4,9 +4,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.TextMemory;
 import io.rondo.base.wire.Wire;
-import io.rondo.base.wire.WireException;
 import io.rondo.dfs.protocol.NamespaceRequest.Reserve;
-import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
@@ -69,17 +67,6 @@ final class SubmissionRules {
         submission.requests().check();
     }
 
-    /** The job's own code can send any stages, so they must pass what a submission passes. */
-    static void checkReplanned(JobSubmission submission, Choice choice) {
-        refuseIf(!choice.skipped().isEmpty(), "A choice of new stages skips none.");
-        try {
-            check(Replanning.apply(submission, choice));
-        } catch (WireException | IllegalArgumentException e) {
-            throw new RondoException(
-                    ErrorKind.USER, "bad-submission", "The job's new stages are not valid: " + e.getMessage() + ".", e);
-        }
-    }
-
     private static void checkStages(JobSubmission submission) {
         JobGraph graph;
         try {
@@ -88,9 +75,7 @@ final class SubmissionRules {
             throw new RondoException(
                     ErrorKind.USER, "bad-submission", "The job's stages are not valid: " + e.getMessage() + ".", e);
         }
-        refuseIf(
-                graph.find(Replanning.STAGE) != null && !Replanning.isUsedBy(submission),
-                "The stage that plans a job again must be its first.");
+        refuseIf(graph.find(Replanning.STAGE) != null, "No job may have the stage " + Replanning.STAGE + ".");
         Map<Boolean, Long> tasks = graph.all().stream()
                 .collect(Collectors.partitioningBy(
                         stage -> stage.kind() == StageKind.MAP,

@@ -1,7 +1,6 @@
 package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.wire.FeatureLevels;
-import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskMemory;
@@ -38,9 +37,6 @@ final class Workers {
 
     private final MapPrefetch prefetch = new MapPrefetch();
 
-    /** The levels of jobs that state none, as far as their job files have been read. */
-    private final Map<String, Integer> unstatedLevels = new HashMap<>();
-
     /** By worker, the job that waited for its memory at its last poll. */
     private final Map<String, String> reservations = new TreeMap<>();
 
@@ -63,13 +59,8 @@ final class Workers {
             FeatureLevels levels,
             TaskMemory memory) {
         /** The oldest level that a poll states is what the poll needs, and says nothing of the worker. */
-        boolean hasLevel(int level) {
-            return levels.newest() >= level;
-        }
-
-        /** Whether it is of 0.4.0 or older. */
-        boolean isEarlier() {
-            return levels.newest() <= JobLevel.LAST_UNSTATED;
+        int level() {
+            return levels.newest();
         }
     }
 
@@ -168,29 +159,13 @@ final class Workers {
         return after.count();
     }
 
-    /** Notes the level that a job file shows, and returns whether that is news. */
-    boolean levelRead(Job job, int unstatedLevel) {
-        boolean news = unstatedLevel > 0 && !knowsLevel(job);
-        if (news) {
-            unstatedLevels.put(job.id(), unstatedLevel);
-        }
-        return news;
-    }
-
-    /** Whether {@link #levelFor} is exact, and not just high enough. */
-    boolean knowsLevel(Job job) {
-        return job.submission().statesLevel() || unstatedLevels.containsKey(job.id());
-    }
-
-    /** The feature level that a worker needs for the job's tasks, its commit work and its map outputs. */
-    int levelFor(Job job) {
-        return job.submission().statesLevel()
-                ? job.submission().level()
-                : unstatedLevels.getOrDefault(job.id(), JobLevel.LAST_UNSTATED);
-    }
-
+    /**
+     * Only workers of a job's own level run its tasks and hold its map outputs. They also make its reservations, because a
+     * worker keeps the submission that it has seen, and a restart changes that. Later workers can commit or abort it too.
+     */
     boolean canRun(Worker worker, Job job) {
-        return worker.hasLevel(levelFor(job)) && (worker.isEarlier() || !job.needsEarlierWorkers());
+        int level = job.submission().level();
+        return job.runsTasks() ? worker.level() == level : worker.level() >= level;
     }
 
     boolean canRunTasks(Worker worker, Job job) {
@@ -230,7 +205,7 @@ final class Workers {
     }
 
     void forgetJob(String job) {
-        unstatedLevels.remove(job);
+
         memoryWaits.remove(job);
         fetchFailures.keySet().removeIf(map -> map.job().equals(job));
     }

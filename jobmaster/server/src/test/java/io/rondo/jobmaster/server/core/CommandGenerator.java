@@ -17,6 +17,7 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
+import io.rondo.jobmaster.client.protocol.LocationLog;
 import io.rondo.jobmaster.client.protocol.QueueProtocol;
 import io.rondo.jobmaster.client.protocol.QueueRule;
 import io.rondo.jobmaster.client.protocol.StageKind;
@@ -172,7 +173,9 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
             case 6 -> new JobCommand.ListJobs(number(10));
             case 7 -> oneIn(3) ? new JobCommand.AskNeeded() : new JobCommand.Show(job());
             case 8 -> oneIn(2) ? new JobCommand.ListManifests(job(), number(1)) : new JobCommand.Describe(job());
-            case 9 -> new JobCommand.LocateMaps(job(), oneIn(9) ? null : new byte[random.nextInt(3)], number(stage()));
+            case 9 ->
+                new JobCommand.LocateMaps(
+                        job(), number(stage()), oneIn(9) ? null : new LocationLog.Cursor(0, random.nextInt(3) - 1));
             case 10 -> new JobCommand.Remove(job());
             case 11 -> new JobCommand.SplitsKnown(job(), some(() -> List.of("host-" + worker())));
             case 12 -> new JobCommand.StoreFailed(job(), pick(ErrorKind.values()), "code", text("no"));

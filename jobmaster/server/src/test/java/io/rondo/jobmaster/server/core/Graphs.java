@@ -6,7 +6,6 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
-import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
@@ -54,20 +53,8 @@ final class Graphs {
                 job.stages());
     }
 
-    /** The same job from a client that states no level. */
-    static JobSubmission ofEarlierClient(JobSubmission job) {
-        return new JobSubmission(
-                job.submission(),
-                job.name(),
-                job.user(),
-                job.code(),
-                "f",
-                job.jobFile(),
-                job.mapTasks(),
-                job.reduceTasks(),
-                job.outputs(),
-                job.settings(),
-                job.stages());
+    static JobSubmission atLevel(int level, JobSubmission job) {
+        return job.planned(level + ":f", job.stages());
     }
 
     /** A job's submission after one of its records. */
@@ -75,11 +62,8 @@ final class Graphs {
         if (record instanceof JobRecord.JobSubmitted submitted) {
             return submitted.submission();
         }
-        if (record instanceof JobRecord.Restarted restarted) {
-            return Replanning.adopt(job, restarted.fingerprint(), true);
-        }
-        return record instanceof JobRecord.Planned planned && planned.attempt().stage() == Replanning.STAGE
-                ? Replanning.apply(job, planned.choice())
+        return record instanceof JobRecord.Restarted restarted
+                ? job.planned(restarted.fingerprint(), job.stages())
                 : job;
     }
 

@@ -37,14 +37,12 @@ import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Manifests;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
-import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocations;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Poll;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -789,28 +787,6 @@ class JobCoreTest {
                 .toList();
     }
 
-    @Test
-    @Tag("full")
-    void locationsOfManyMapsComeInSeveralReplies() {
-        int maps = 10_001;
-        String job = driver.submit(maps, 1, "rondo:/out");
-        List<AttemptId> all = driver.work("w", maps, true, List.of(), List.of()).start().stream()
-                .map(WorkerProtocol.Assignment::attempt)
-                .toList();
-        all.forEach(map -> driver.report("w", CoreDriver.done(map)));
-        driver.changeLeader();
-        MapLocations nobody = located(job, new BitSet());
-        assertTrue(nobody.maps().isEmpty() && !nobody.more());
-        driver.register("w", List.of(), all);
-        MapLocations first = located(job, new BitSet());
-        assertTrue(first.more());
-        BitSet known = new BitSet();
-        first.maps().forEach(map -> known.set(map.attempt().task()));
-        MapLocations rest = located(job, known);
-        assertEquals(maps, first.maps().size() + rest.maps().size());
-        assertFalse(rest.more());
-    }
-
     /** Submits a job, of which worker w has finished all maps. */
     private String mapsDone(int maps) {
         String job = driver.submit(maps, 1, "rondo:/out");
@@ -883,10 +859,6 @@ class JobCoreTest {
         Poll poll = new Poll("w", "h", "b", 1, true, 1, List.of(), List.of("j1-1"), HeldOutputs.of(held), false, false);
         int bytes = Wire.of(Poll.class).encode(poll).length;
         assertTrue(bytes < 1 << 20, bytes + " bytes");
-    }
-
-    private MapLocations located(String job, BitSet known) {
-        return (MapLocations) driver.send(new JobCommand.LocateMaps(job, known.toByteArray(), StageKind.MAP.stage()));
     }
 
     @Test

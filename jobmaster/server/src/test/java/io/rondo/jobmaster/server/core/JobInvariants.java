@@ -1,6 +1,5 @@
 package io.rondo.jobmaster.server.core;
 
-import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
@@ -211,7 +210,7 @@ final class JobInvariants {
                 boolean changed = order.on() ? draining.add(order.worker()) : draining.remove(order.worker());
                 require(changed, order + " changes nothing");
             } else if (record instanceof JobRecord.Restarted) {
-                require(world.clusterLevel > JobLevel.LAST_UNSTATED, record + " before the upgrade is finalised");
+
                 chosen.removeIf(task -> task.startsWith(record.job() + "/"));
             } else if (record instanceof JobRecord.Assigned one) {
                 assigned(one);

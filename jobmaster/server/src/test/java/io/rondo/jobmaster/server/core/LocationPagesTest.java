@@ -3,6 +3,8 @@ package io.rondo.jobmaster.server.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerList;
 import io.rondo.jobmaster.client.protocol.LocationLog;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
@@ -26,8 +28,13 @@ class LocationPagesTest {
     private LocationLog.Cursor cursor = LocationLog.Cursor.START;
     private int entries;
 
+    private List<String> registered() {
+        WorkerList list = (WorkerList) driver.send(new JobCommand.ListWorkers());
+        return list.workers().stream().map(WorkerInfo::worker).toList();
+    }
+
     private MapLocations locate(LocationLog.Cursor from) {
-        return (MapLocations) driver.send(new JobCommand.LocateMaps(job, new byte[0], StageKind.MAP.stage(), from));
+        return (MapLocations) driver.send(new JobCommand.LocateMaps(job, StageKind.MAP.stage(), from));
     }
 
     private void follow() {
@@ -42,7 +49,14 @@ class LocationPagesTest {
             page.read(this::note);
         }
         cursor = new LocationLog.Cursor(log.id(), cursor.pages() + log.pages().size());
-        assertEquals(locate(null).maps(), List.copyOf(known.values()));
+        List<MapLocation> held = new ArrayList<>();
+        for (Task map : driver.core.job(job).tasks(StageKind.MAP.stage()).tasks(StageTasks.Condition.DONE)) {
+            String worker = map.result().worker();
+            if (registered().contains(worker)) {
+                held.add(new MapLocation(map.result().id(), worker, worker, "b"));
+            }
+        }
+        assertEquals(held, List.copyOf(known.values()));
     }
 
     private void note(int map, int attempt, int number) {

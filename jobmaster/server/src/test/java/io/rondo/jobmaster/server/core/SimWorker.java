@@ -7,7 +7,6 @@ import io.rondo.base.wire.Release;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.HeldOutputs;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
-import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.TaskMemory;
@@ -211,8 +210,7 @@ final class SimWorker {
             report(new Report.Failed(attempt, ErrorKind.RETRYABLE, "io-failed", "passing " + attempt, "", ""));
         } else if (assignment instanceof Assignment.RunOutput output) {
             report(runOutput(submission, output));
-        } else if (attempt.stage() == Replanning.STAGE) {
-            report(new Report.Planned(attempt, otherStages(submission).asChoice()));
+
         } else if (attempt.kind() == StageKind.PLAN) {
             report(new Report.Planned(
                     attempt, new RandomStages(simulation::below).choice(submission.stages(), attempt)));
@@ -223,13 +221,6 @@ final class SimWorker {
             }
             report(success);
         }
-    }
-
-    private Replanning otherStages(JobSubmission job) {
-        int map = StageKind.MAP.stage();
-        return new Replanning(List.of(
-                new StageSpec(map, "", job.mapTasks(), List.of(), List.of(), false),
-                new StageSpec(StageKind.REDUCE.stage(), "", 1 + simulation.below(3), List.of(map), List.of(), true)));
     }
 
     private Report runOutput(JobSubmission submission, Assignment.RunOutput work) {
@@ -260,7 +251,7 @@ final class SimWorker {
             return;
         }
         StageSpec input = stage(attempt, inputs.get(0));
-        world.call(new JobCommand.LocateMaps(attempt.job(), fetched.toByteArray(), input.number()), answer -> {
+        world.call(LocationReader.request(attempt.job(), input.number()), answer -> {
             if (!alive || !running.contains(attempt)) {
                 return;
             }
@@ -280,7 +271,10 @@ final class SimWorker {
             world.invariants.stagesOf(attempt.job()).toldChoice(input.number(), located);
             return true;
         }
-        for (MapLocation map : located.maps()) {
+        for (MapLocation map : LocationReader.maps(attempt.job(), input.number(), located)) {
+            if (fetched.get(map.attempt().task())) {
+                continue;
+            }
             SimWorker source = world.workers.get(map.worker());
             if (source.reachable() && source.held.contains(map.attempt())) {
                 fetched.set(map.attempt().task());

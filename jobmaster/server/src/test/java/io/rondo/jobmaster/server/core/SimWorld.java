@@ -3,6 +3,7 @@ package io.rondo.jobmaster.server.core;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.wire.FeatureLevels;
 import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -35,7 +36,7 @@ final class SimWorld {
     final Map<String, SimWorker> workers = new TreeMap<>();
     boolean faults = true;
 
-    /** The level of the workers that start from now on. In some histories, a cluster of 0.4.0 is upgraded. */
+    /** The level of the workers that start from now on. In some histories, a cluster of the previous release is upgraded. */
     int workerLevel = JobLevel.CURRENT;
 
     int clusterLevel = JobLevel.CURRENT;
@@ -49,8 +50,8 @@ final class SimWorld {
         simulation = new Simulation(seed, BEGINNING);
         boolean upgrading = seed % 4 == 0;
         if (upgrading) {
-            workerLevel = JobLevel.LAST_UNSTATED;
-            clusterLevel = JobLevel.LAST_UNSTATED;
+            workerLevel = FeatureLevels.PEERS.oldest();
+            clusterLevel = workerLevel;
             simulation.between(1, 20_000, this::upgradeWorkers);
             simulation.between(1, 60_000, this::finalise);
         }
@@ -61,7 +62,7 @@ final class SimWorld {
         }
         for (int i = simulation.below(4); i >= 0; i--) {
             JobSubmission job = submission("s" + i);
-            clients.add(new SimClient(this, i, upgrading ? Graphs.ofEarlierClient(job) : job));
+            clients.add(new SimClient(this, i, upgrading ? Graphs.atLevel(workerLevel, job) : job));
         }
         for (int i = simulation.below(4); i > 0; i--) {
             simulation.between(1, 30_000, this::changeQueue);

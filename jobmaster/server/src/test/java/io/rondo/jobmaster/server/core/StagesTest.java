@@ -98,7 +98,7 @@ class StagesTest {
     }
 
     private MapLocations locate(String job, int stage) {
-        return (MapLocations) driver.send(new JobCommand.LocateMaps(job, new byte[0], stage));
+        return (MapLocations) driver.send(LocationReader.request(job, stage));
     }
 
     private void commits(String job, AttemptId... writers) {
@@ -241,7 +241,9 @@ class StagesTest {
                         .toList());
         driver.report("w", new Report.MapOutputAccepted(reduce, "v", 1));
         assertTrue(driver.leaving("v").left());
-        assertEquals("w", locate(job, REDUCE).maps().get(0).worker());
+        assertEquals(
+                "w",
+                LocationReader.maps(job, REDUCE, locate(job, REDUCE)).get(0).worker());
     }
 
     @Test

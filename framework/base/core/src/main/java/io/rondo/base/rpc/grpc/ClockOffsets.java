@@ -52,7 +52,7 @@ final class ClockOffsets implements Monitored {
     /**
      * Takes the smallest offset that explains a reply, so a slow network or a pause never looks like a wrong clock.
      *
-     * @param times null from an earlier version
+     * @param times null if the reply has none
      */
     synchronized void answered(Address peer, long sentNanos, String times) {
         Matcher theirs = TIMES.matcher(Objects.requireNonNullElse(times, ""));

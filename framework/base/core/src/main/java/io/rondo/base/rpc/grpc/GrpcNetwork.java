@@ -113,7 +113,7 @@ public final class GrpcNetwork implements RpcNetwork {
 
     /** @param host what servers with a certificate announce; empty for the address that they listen on */
     public GrpcNetwork(PeerRole role, Secrets secrets, String host) {
-        this(role, new Authentication(role, secrets, host), SERVER_KEEP_ALIVE, FeatureLevels.SUPPORTED);
+        this(role, new Authentication(role, secrets, host), SERVER_KEEP_ALIVE, FeatureLevels.PEERS);
     }
 
     /** @param serverKeepAlive silence after which a server pings its peer */

@@ -247,7 +247,7 @@ final class Marshalling {
         return RondoException.user(
                 ErrorCode.WRONG_VERSION,
                 "The version of Rondo at " + peer + " is older than feature levels, and this one supports "
-                        + FeatureLevels.SUPPORTED
+                        + FeatureLevels.PEERS
                         + ". Use the same version on both sides: see docs/operate/upgrade.md.");
     }
 

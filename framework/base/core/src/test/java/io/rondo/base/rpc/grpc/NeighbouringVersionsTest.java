@@ -18,6 +18,7 @@ import io.rondo.base.security.Secrets;
 import io.rondo.base.wire.FeatureLevels;
 import io.rondo.base.wire.Since;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -121,13 +122,19 @@ class NeighbouringVersionsTest {
         assertTrue(message.contains("levels 2 to 3,") && message.contains("levels 1."), message);
     }
 
-    /** Such clients show no other refusal's message. */
     @Test
-    void aClientWithoutLevelsGetsARefusalThatItShows() {
-        connect(new FeatureLevels(0, 0), EARLIER, earlier());
-        RondoException refused = assertThrows(RondoException.class, () -> ask(new Plain("")));
-        assertEquals("not-authenticated", refused.code());
-        assertTrue(refused.getMessage().contains("older than December 2026"), refused::getMessage);
+    void thisVersionTalksWithTheLastReleaseAndNoOlderOne() {
+        int last = FeatureLevels.PEERS.oldest();
+        connect(new FeatureLevels(1, last), FeatureLevels.PEERS, answering(new Plain("hello")));
+        assertEquals(new Plain("hello"), ask(new Plain("")));
+        for (FeatureLevels older : List.of(new FeatureLevels(0, 0), new FeatureLevels(1, last - 1))) {
+            close();
+            connect(older, FeatureLevels.PEERS, answering(new Plain("")));
+            assertTrue(refusal(new Plain("")).getMessage().contains("Upgrade the caller"));
+            close();
+            connect(FeatureLevels.PEERS, older, answering(new Plain("")));
+            assertTrue(refusal(new Plain("")).getMessage().contains("Upgrade the daemon"));
+        }
     }
 
     @Test
