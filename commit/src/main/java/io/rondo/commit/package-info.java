@@ -7,13 +7,13 @@
  * <ul>
  *   <li>The store: {@code TransactionRules} on the namespace leader, called by the master's {@code StoreEffects}.
  *   <li>Another file system: {@code ForeignOutput} on a worker, as directed by {@code OutputActionPlanner}.
- *   <li>A bucket: {@code BucketOutput} or {@code BucketFileOutput} on a worker; the planner's {@code BucketOutputs}
+ *   <li>A bucket: {@code BucketOutput} or {@code BucketFileOutput} on a worker; the submitter's {@code BucketOutputs}
  *       reads what {@code _SUCCESS} lists.
  *   <li>A sink, such as a database or an Iceberg table: {@code SinkStep} in a task process, which calls the job's
  *       {@code Committer}.
  * </ul>
  *
- * <p>The position of an incremental input is one more output: a directory that the job overwrites. In the planner,
+ * <p>The position of an incremental input is one more output: a directory that the job overwrites. At the submitter,
  * {@code Increments} reads the current position and computes the next. Once the directory is reserved, the first task's
  * {@code PositionWriter} checks that no other run has moved the position, and writes the new position.
  *

@@ -3,6 +3,7 @@ package io.rondo.tests;
 import static com.tngtech.archunit.base.DescribedPredicate.anyElementThat;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
@@ -13,6 +14,10 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.rondo.engine.planned.io.RunLedger;
+import io.rondo.engine.planned.io.IdClaims;
+import io.rondo.engine.planned.io.TrackedSink;
+import io.rondo.engine.planned.io.Participant;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -169,6 +174,7 @@ class ArchitectureTest {
 
     /** Packages with pure code: no I/O, threads, clocks or logs. */
     private static final String[] PURE = {
+        "io.rondo.engine.planned.runs",
         "io.rondo.jobmaster.server.core..",
         "io.rondo.jobmaster.client.profile..",
         "io.rondo.dfs.placement..",
@@ -271,6 +277,18 @@ class ArchitectureTest {
                                         .or(resideInAnyPackage(way.subList(0, way.indexOf(part) + 1)
                                                 .toArray(String[]::new))))
                                 .as(part + " depends on no later part of the engine")));
+    }
+
+    /** Whether a load has to run is settled before the planner, which gets the result as a value. */
+    @Test
+    void thePlannerOnlyPlans() {
+        String planned = "io.rondo.engine.planned.";
+        check(noClasses()
+                .that()
+                .resideInAnyPackage(planned + "job", planned + "stage", planned + "physical", planned + "analysis..")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(planned + "targets", planned + "runs")
+                        .or(belongToAnyOf(Participant.class, TrackedSink.class, IdClaims.class, RunLedger.class))));
     }
 
     /** A name in a string escapes the rules for dependencies. Advice may name the class that programs import. */

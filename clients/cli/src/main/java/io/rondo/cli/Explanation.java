@@ -10,16 +10,16 @@ import io.rondo.client.engine.ClusterEngine;
 import io.rondo.command.Printout;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.dfs.storage.Storages;
+import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.executed.sampling.KeySampler;
-import io.rondo.engine.planned.job.JobPlanner;
+import io.rondo.engine.planned.JobSubmitter;
 import io.rondo.engine.planned.job.JobRequest;
-import io.rondo.engine.planned.job.News;
 import io.rondo.engine.planned.job.PathResolution;
-import io.rondo.engine.planned.job.PositionDirectory;
 import io.rondo.engine.planned.job.StateReport;
 import io.rondo.engine.planned.physical.NodeDescription;
 import io.rondo.engine.planned.physical.StageGraph;
+import io.rondo.engine.planned.targets.News;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,12 +61,12 @@ final class Explanation {
     }
 
     private static Printout printout(Function<String, Storage> storages, PathResolution paths, JobRequest request) {
-        JobPlanner planner = new JobPlanner(storages, paths, KeySampler::withRanges);
+        JobSubmitter submitter = new JobSubmitter(storages, paths, KeySampler::withRanges);
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(request.program().loader());
         try {
-            JobPlanner.Explained job = planner.explain(request);
+            JobSubmitter.Explained job = submitter.explain(request);
             StageGraph graph = job.graph();
             StageReport report = new StageReport(new StageNumbers(graph).specs());
             ColumnReport columns = ColumnReport.of(graph);
@@ -102,7 +102,7 @@ final class Explanation {
         List<String> lines = new ArrayList<>();
         for (News news : all) {
             lines.add(news.input() + " has " + news.summary() + ", according to the position " + news.position() + ".");
-            news.files().stream().limit(MAX_FILES).forEach(uri -> lines.add("  " + PositionDirectory.readable(uri)));
+            news.files().stream().limit(MAX_FILES).forEach(uri -> lines.add("  " + LocalStorage.readable(uri)));
             if (news.files().size() > MAX_FILES) {
                 lines.add("  and " + Quantities.count(news.files().size() - MAX_FILES) + " more");
             }

@@ -19,7 +19,7 @@ import io.rondo.engine.data.storage.TableMaintenance;
 import io.rondo.engine.data.storage.TableMaintenance.Report;
 import io.rondo.engine.data.storage.TableMaintenance.Request;
 import io.rondo.engine.planned.job.PathResolution;
-import io.rondo.engine.planned.job.PositionDirectory;
+import io.rondo.engine.planned.targets.PositionDirectory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;

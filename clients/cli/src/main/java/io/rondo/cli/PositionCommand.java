@@ -20,14 +20,15 @@ import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.dfs.storage.RondoStorage;
 import io.rondo.dfs.storage.Storages;
+import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.job.PathResolution;
-import io.rondo.engine.planned.job.PositionDirectory;
-import io.rondo.engine.planned.job.PositionEdit;
 import io.rondo.engine.planned.position.ConsumedFiles;
 import io.rondo.engine.planned.position.Move;
 import io.rondo.engine.planned.position.Position;
 import io.rondo.engine.planned.position.SourceTexts;
+import io.rondo.engine.planned.targets.PositionDirectory;
+import io.rondo.engine.planned.targets.PositionEdit;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
@@ -179,9 +180,8 @@ final class PositionCommand extends ClusterCommand {
     static Printout printout(List<Move> moves, boolean done) {
         List<String> changes =
                 moves.stream().flatMap(move -> move.changes().stream()).toList();
-        String positions = moves.stream()
-                .map(move -> PositionDirectory.readable(move.uri()))
-                .collect(Collectors.joining(" and "));
+        String positions =
+                moves.stream().map(move -> LocalStorage.readable(move.uri())).collect(Collectors.joining(" and "));
         String head = done ? "Changed the position " + positions + ":" : "Would change the position " + positions + ":";
         return Printout.done(
                 Stream.concat(Stream.of(head), changes.stream())
@@ -232,7 +232,7 @@ final class PositionCommand extends ClusterCommand {
                 .with("files", files.size())
                 .with("bytes", bytes);
         if (each) {
-            files.keySet().forEach(uri -> text.add("    " + PositionDirectory.readable(uri)));
+            files.keySet().forEach(uri -> text.add("    " + LocalStorage.readable(uri)));
             input.with("uris", List.copyOf(files.keySet()));
         }
         return input;

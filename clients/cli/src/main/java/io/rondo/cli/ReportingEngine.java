@@ -9,7 +9,7 @@ import io.rondo.client.engine.ForwardingEngine;
 import io.rondo.client.engine.IdleRuns;
 import io.rondo.client.engine.TemporaryDirectory;
 import io.rondo.engine.planned.job.JobRequest;
-import io.rondo.engine.planned.job.RunIds;
+import io.rondo.engine.planned.targets.RunIds;
 import io.rondo.engine.recorded.CountedNotices;
 import io.rondo.jobmaster.client.SkewNotice;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;

@@ -19,7 +19,7 @@ import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.planned.job.PathResolution;
-import io.rondo.engine.planned.job.WholeFiles;
+import io.rondo.engine.planned.listing.WholeFiles;
 import io.rondo.formats.preview.FileFormat;
 import io.rondo.formats.preview.Preview;
 import io.rondo.formats.table.Location;

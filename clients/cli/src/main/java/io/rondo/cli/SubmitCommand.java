@@ -28,12 +28,12 @@ import io.rondo.command.SettingOptions;
 import io.rondo.commit.run.HadoopRuns;
 import io.rondo.commit.run.RunSites;
 import io.rondo.dfs.storage.Storages;
-import io.rondo.engine.executed.sampling.KeySampler;
 import io.rondo.engine.planned.classloading.DebuggedClasses;
-import io.rondo.engine.planned.job.JobPlanner;
+import io.rondo.engine.planned.job.DefinedJob;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.planned.position.Move;
+import io.rondo.engine.planned.targets.Targets;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.reject.FailOn;
@@ -412,7 +412,8 @@ public final class SubmitCommand extends Command {
             List<Move> moves;
             thread.setContextClassLoader(request.program().loader());
             try {
-                moves = new JobPlanner(engine::storage, engine.paths(), KeySampler::withRanges).allRead(request);
+                DefinedJob job = DefinedJob.of(request, engine::storage);
+                moves = new Targets(job, engine::storage, engine.paths(), Targets.Scope.ALL).allRead();
             } finally {
                 thread.setContextClassLoader(before);
             }

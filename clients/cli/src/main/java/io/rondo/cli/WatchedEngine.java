@@ -6,13 +6,14 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.client.engine.ForwardingEngine;
 import io.rondo.command.Command.UsageException;
+import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.PlannedOutput;
-import io.rondo.engine.planned.job.PlanningListener;
-import io.rondo.engine.planned.job.PositionDirectory;
+import io.rondo.engine.planned.targets.OutputLocations;
+import io.rondo.engine.planned.targets.SubmissionListener;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.NoOutput;
 import io.rondo.engine.recorded.graph.OutputPlan;
@@ -34,7 +35,7 @@ import org.apache.commons.cli.CommandLine;
  * planned: a save must neither load rows twice, nor replace what the watch has not written. Only the command's thread
  * plans jobs, and uses the state of this class.
  */
-final class WatchedEngine extends ForwardingEngine implements PlanningListener {
+final class WatchedEngine extends ForwardingEngine implements SubmissionListener {
     private static final String ONCE =
             " Try it with plain inputs and a directory as its output, or run it without --watch.";
 
@@ -129,23 +130,23 @@ final class WatchedEngine extends ForwardingEngine implements PlanningListener {
             }
             Optional<String> foreign = find(uri, entry -> !own.contains(entry));
             if (foreign.isPresent()) {
-                throw refusal("The output " + PositionDirectory.readable(uri)
+                throw refusal("The output " + LocalStorage.readable(uri)
                         + (own.isEmpty()
                                 ? " exists already, and this watch has not written it. Nothing in it was touched."
                                         + " Choose another output. If it is an earlier job's result that may go, start the watch anew with --overwrite."
                                 : " has changed since this watch wrote it: see "
-                                        + PositionDirectory.readable(foreign.get())
+                                        + LocalStorage.readable(foreign.get())
                                         + ". Nothing in it was touched. Move that file elsewhere, and save again."));
             }
             return SaveMode.OVERWRITE;
         } catch (IOException e) {
-            throw refusal("The output " + PositionDirectory.readable(uri) + " cannot be used: " + e);
+            throw refusal("The output " + LocalStorage.readable(uri) + " cannot be used: " + e);
         }
     }
 
     @Override
     public void planned(PlannedJob job) {
-        Predicate<String> inOutputs = job.inOutputs();
+        Predicate<String> inOutputs = OutputLocations.within(job.outputs());
         job.splits().stream()
                 .flatMap(split -> split.slices().stream())
                 .filter(slice -> inOutputs.test(slice.uri()))
@@ -153,7 +154,7 @@ final class WatchedEngine extends ForwardingEngine implements PlanningListener {
                 .ifPresent(slice -> {
                     throw refusal(
                             "--watch refuses a job that reads its own output, since each save would change it once"
-                                    + " more: " + PositionDirectory.readable(slice.uri()) + ". Choose another output.");
+                                    + " more: " + LocalStorage.readable(slice.uri()) + ". Choose another output.");
                 });
         planned = job.outputs().stream()
                 .filter(output -> !output.isSink())

@@ -24,7 +24,7 @@ import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.PathResolution;
-import io.rondo.engine.planned.job.PlanningListener;
+import io.rondo.engine.planned.targets.SubmissionListener;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -167,12 +167,12 @@ public final class EmbeddedEngine implements Engine {
 
     @Override
     public PreparedJob prepare(JobRequest request) {
-        return prepare(request, PlanningListener.NONE);
+        return prepare(request, SubmissionListener.NONE);
     }
 
     /** Prepares a job, and tells the listener before any dead run is recovered. */
     @Internal
-    public PreparedJob prepare(JobRequest request, PlanningListener listener) {
+    public PreparedJob prepare(JobRequest request, SubmissionListener listener) {
         RunStart start = new RunStart(new RunSites(this::storage, settings, Clock.SYSTEM), lastStep);
         noteIgnoredSettings(request.settings());
         JobSubmission submission = new JobPreparation(() -> cluster().store(), this::storage, paths)

@@ -3,7 +3,7 @@ package io.rondo.commit.output;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.data.storage.Storage.Entry;
-import io.rondo.engine.planned.job.ListedFiles.Listed;
+import io.rondo.engine.planned.listing.ListedFiles.Listed;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;

@@ -5,11 +5,11 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.dfs.model.Kept;
+import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.HiddenNames;
 import io.rondo.engine.data.storage.OutputGuard;
 import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.data.storage.Storage.Entry;
-import io.rondo.engine.planned.job.PositionDirectory;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -502,7 +502,7 @@ public final class ForeignOutput implements DirectoryOutput {
         if (!kept.any() && replaced.isPresent()) {
             throw prepared.damaged(
                     "is gone, and is not at the destination. If it has been moved from there, put it back."
-                            + " The earlier output is in " + PositionDirectory.readable(replaced.get())
+                            + " The earlier output is in " + LocalStorage.readable(replaced.get())
                             + ". To go on without the new one, move the earlier one to a place of your own");
         }
         boolean ofAnotherJob = (overwrite || kept.any())

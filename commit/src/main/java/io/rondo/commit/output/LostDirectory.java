@@ -3,10 +3,10 @@ package io.rondo.commit.output;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.commit.output.ForeignOutput.Owner;
+import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.HiddenNames;
 import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.planned.io.PendingCommit.Progress;
-import io.rondo.engine.planned.job.PositionDirectory;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import java.io.IOException;
 import java.util.Optional;
@@ -86,7 +86,7 @@ final class LostDirectory {
                 String saved = destination + "-replaced-" + owner.submission();
                 storage.move(adding + ForeignOutput.BIN, saved);
                 Warnings.notice(
-                        "The files that the job had replaced so far are in " + PositionDirectory.readable(saved) + ".");
+                        "The files that the job had replaced so far are in " + LocalStorage.readable(saved) + ".");
             }
             output.putBack(aside.get());
         }
@@ -104,7 +104,7 @@ final class LostDirectory {
         String added = adding + HiddenNames.SET_ASIDE;
         try {
             Optional<String> aside = storage.stat(added).isPresent() ? Optional.of(added) : output.replaced();
-            return aside.map(uri -> " Meanwhile the earlier files are in " + PositionDirectory.readable(uri) + ".")
+            return aside.map(uri -> " Meanwhile the earlier files are in " + LocalStorage.readable(uri) + ".")
                     .orElse("");
         } catch (IOException e) {
             return ""; // this user may not look there

@@ -4,8 +4,8 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.ShellWords;
 import io.rondo.commit.output.ForeignOutput.Owner;
+import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.Storage;
-import io.rondo.engine.planned.job.PositionDirectory;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -77,7 +77,7 @@ public final class LostJobs {
     }
 
     private static String word(String uri) {
-        return ShellWords.path(PositionDirectory.readable(uri));
+        return ShellWords.path(LocalStorage.readable(uri));
     }
 
     static RondoException reservedBy(Optional<Owner> holder, String destination) {

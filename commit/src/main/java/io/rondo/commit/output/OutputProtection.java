@@ -3,12 +3,12 @@ package io.rondo.commit.output;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.ProcessLog;
 import io.rondo.dfs.model.Kept;
+import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.data.storage.Protection;
 import io.rondo.engine.data.storage.Protection.Loss;
 import io.rondo.engine.data.storage.Storage.Entry;
 import io.rondo.engine.data.storage.Usage;
-import io.rondo.engine.planned.job.PositionDirectory;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
@@ -78,13 +78,13 @@ final class OutputProtection {
             LOG.warn(
                     "The output {} cannot keep its owner, since only the superuser may set one. Check that its former"
                             + " owner can still use it, for example as a member of its group.",
-                    PositionDirectory.readable(destination));
+                    LocalStorage.readable(destination));
         }
         if (lost.contains(Loss.GROUP_OR_MODE)) {
             LOG.warn(
                     "The output {} cannot keep its group and mode, since this user may not set them. Check who can read"
                             + " it, and run the job as a member of that group.",
-                    PositionDirectory.readable(destination));
+                    LocalStorage.readable(destination));
         }
     }
 }

@@ -8,8 +8,8 @@ import io.rondo.commit.output.LostJobs;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.job.JobRequest;
-import io.rondo.engine.planned.job.NothingNew;
-import io.rondo.engine.planned.job.PlanningListener;
+import io.rondo.engine.planned.targets.NothingNew;
+import io.rondo.engine.planned.targets.SubmissionListener;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.submit.Artifacts;
@@ -22,10 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The beginning of a job on a cluster, at its submitter. Before the planner reads a position or an id, it frees what lost
+ * The beginning of a job on a cluster, at its submitter. Before a position or an id is read, it frees what lost
  * jobs had only reserved, and recovers dead runs as a {@link RunStart} does. The job itself keeps no record.
  */
-public final class ClusterStart implements PlanningListener {
+public final class ClusterStart implements SubmissionListener {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterStart.class);
 
     private final RunSites sites;

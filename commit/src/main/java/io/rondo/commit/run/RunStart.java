@@ -7,10 +7,11 @@ import io.rondo.base.log.Warnings;
 import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
-import io.rondo.engine.planned.job.PlanningListener;
 import io.rondo.engine.planned.runs.Evidence;
 import io.rondo.engine.planned.runs.Evidence.DeadRun;
 import io.rondo.engine.planned.runs.LoadDecision;
+import io.rondo.engine.planned.targets.OutputLocations;
+import io.rondo.engine.planned.targets.SubmissionListener;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.reject.RejectingFormat;
@@ -29,8 +30,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The beginning of one run: while its job is planned, it recovers the dead runs that are in its way. */
-public final class RunStart implements PlanningListener {
+/** The beginning of one run: before its targets are asked, it recovers the dead runs that are in its way. */
+public final class RunStart implements SubmissionListener {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessLog.NOTICES);
 
     private final RunSites sites;
@@ -88,7 +89,7 @@ public final class RunStart implements PlanningListener {
 
     @Override
     public void planned(PlannedJob job) {
-        Predicate<String> inOutputs = job.inOutputs();
+        Predicate<String> inOutputs = OutputLocations.within(job.outputs());
         splits = new ArrayList<>();
         for (InputSplit split : job.splits()) {
             List<FileSlice> others = split.slices().stream()

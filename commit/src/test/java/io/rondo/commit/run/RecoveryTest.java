@@ -15,7 +15,7 @@ import io.rondo.base.time.Clock;
 import io.rondo.commit.output.ForeignOutput;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.disk.LocalStorage;
-import io.rondo.engine.planned.job.NothingNew;
+import io.rondo.engine.planned.targets.NothingNew;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;

@@ -20,7 +20,7 @@ import io.rondo.base.time.Clock;
 import io.rondo.commit.output.ForeignOutput;
 import io.rondo.commit.output.LostJobs;
 import io.rondo.engine.executed.sampling.KeySampler;
-import io.rondo.engine.planned.job.JobPlanner;
+import io.rondo.engine.planned.JobSubmitter;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
@@ -257,8 +257,8 @@ final class World implements Clock {
                         SETTINGS,
                         overwrite ? SaveMode.OVERWRITE : mode);
                 RunStart start = new RunStart(sites, lastStep);
-                PlannedJob job = new JobPlanner(uri -> storage, new PathResolution(true), KeySampler::withRanges)
-                        .plan(request, output -> {}, start);
+                PlannedJob job = new JobSubmitter(uri -> storage, new PathResolution(true), KeySampler::withRanges)
+                        .prepare(request, output -> {}, start);
                 if (planningFails) {
                     throw new IOException("the input is not mounted");
                 }
@@ -325,8 +325,8 @@ final class World implements Clock {
             CURRENT.set(this);
             try (LoadedProgram program = LoadedProgram.load(List.of(), Job.class.getName())) {
                 JobRequest request = JobRequest.of(program, List.of(outputs), List.of(), jobSettings, SETTINGS, mode);
-                new JobPlanner(uri -> storage, new PathResolution(true), KeySampler::withRanges)
-                        .plan(
+                new JobSubmitter(uri -> storage, new PathResolution(true), KeySampler::withRanges)
+                        .prepare(
                                 request,
                                 output -> {},
                                 new ClusterStart(

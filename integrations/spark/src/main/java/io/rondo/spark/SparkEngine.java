@@ -14,7 +14,7 @@ import io.rondo.commit.run.RunStart;
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.executed.sampling.KeySampler;
-import io.rondo.engine.planned.job.JobPlanner;
+import io.rondo.engine.planned.JobSubmitter;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.PathResolution;
@@ -118,8 +118,8 @@ public final class SparkEngine implements Engine {
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(request.program().loader());
         try {
-            return new JobPlanner(this::storage, paths(), KeySampler::withRanges)
-                    .plan(request, this::requireWritable, start);
+            return new JobSubmitter(this::storage, paths(), KeySampler::withRanges)
+                    .prepare(request, this::requireWritable, start);
         } catch (RondoException e) {
             throw withAdviceForSpark(e);
         } finally {

@@ -25,7 +25,7 @@ import io.rondo.commit.run.Recovered;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.planned.io.PendingCommit;
-import io.rondo.engine.planned.job.WholeFiles;
+import io.rondo.engine.planned.listing.WholeFiles;
 import io.rondo.formats.Csv;
 import io.rondo.formats.Parquet;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;

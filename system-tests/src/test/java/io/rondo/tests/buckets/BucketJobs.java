@@ -26,11 +26,12 @@ import io.rondo.engine.data.storage.BucketStorage.PendingFile;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.executed.io.PartitionedWriter;
 import io.rondo.engine.executed.sampling.KeySampler;
+import io.rondo.engine.planned.JobSubmitter;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.planned.job.PathResolution;
-import io.rondo.engine.planned.job.WholeFiles;
+import io.rondo.engine.planned.listing.WholeFiles;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -131,8 +132,9 @@ final class BucketJobs {
         RunStart start = new RunStart(new RunSites(uri -> storage, settings, Clock.SYSTEM), Runnable::run);
         try (LoadedProgram program = LoadedProgram.load(List.of(), type.getName())) {
             JobRequest request = JobRequest.of(program, arguments, List.of(), Map.of(), SETTINGS, SaveMode.OVERWRITE);
-            JobPlanner.PlannedJob job = new JobPlanner(uri -> storage, new PathResolution(true), KeySampler::withRanges)
-                    .plan(request, target -> {}, start);
+            JobPlanner.PlannedJob job = new JobSubmitter(
+                            uri -> storage, new PathResolution(true), KeySampler::withRanges)
+                    .prepare(request, target -> {}, start);
             JobSubmission submission = JobPreparation.submission(request, job, new Artifacts(null, true));
             start.done(submission);
             try (DriverCommit commit = start.commit(submission)) {

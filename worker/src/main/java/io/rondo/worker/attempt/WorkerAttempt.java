@@ -18,7 +18,7 @@ import io.rondo.engine.executed.segment.MapOutput;
 import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.shuffle.MapOutputBuilder;
 import io.rondo.engine.executed.task.Driver;
-import io.rondo.engine.planned.job.ReplacedInput;
+import io.rondo.engine.planned.listing.ReplacedInput;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;

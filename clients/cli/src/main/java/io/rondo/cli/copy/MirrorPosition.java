@@ -3,8 +3,8 @@ package io.rondo.cli.copy;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.Storage;
-import io.rondo.engine.planned.job.PositionDirectory;
 import io.rondo.engine.planned.position.Position;
+import io.rondo.engine.planned.targets.PositionDirectory;
 import io.rondo.formats.table.FileTable;
 import java.io.IOException;
 
@@ -47,7 +47,7 @@ public record MirrorPosition(Storage storage, String uri) {
         return new PositionDirectory(storage, uri);
     }
 
-    /** A path that cannot hold a position is left to the planner, since a copy that replaces all tables needs no position. */
+    /** A path that cannot hold a position is left to the submission, since a copy that replaces all tables needs no position. */
     private static void rethrowIfStorageFailed(RondoException e) {
         if (!e.code().equals("position-unusable") || e.getCause() != null) {
             throw e;

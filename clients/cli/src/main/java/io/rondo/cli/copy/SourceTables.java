@@ -7,8 +7,8 @@ import io.rondo.base.error.RondoException;
 import io.rondo.command.Command.UsageException;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.Storage;
-import io.rondo.engine.planned.job.PositionDirectory;
 import io.rondo.engine.planned.position.ConsumedFiles;
+import io.rondo.engine.planned.targets.PositionDirectory;
 import io.rondo.formats.file.Note;
 import io.rondo.formats.preview.FileFormat;
 import io.rondo.formats.table.FileTable;
@@ -131,7 +131,7 @@ final class SourceTables {
         return found.table();
     }
 
-    /** The files that earlier runs have read, and this one will leave out. The planner refuses a position of other files. */
+    /** The files that earlier runs have read, and this one will leave out. The submission refuses a position of other files. */
     private Predicate<FileSlice> readFiles(Map<String, String> settings) {
         Function<String, Storage> storages = JobStorages.find().orElseThrow();
         String place = FileTable.uri(given.one("incremental").orElseThrow());
@@ -172,7 +172,7 @@ final class SourceTables {
         }
     }
 
-    /** The planner decides whether a path may match nothing. */
+    /** The submission decides whether a path may match nothing. */
     boolean isEmptyInbox(Map<String, String> settings) throws IOException {
         if (!given.has("incremental") || Location.isAddress(given.from())) {
             return false;

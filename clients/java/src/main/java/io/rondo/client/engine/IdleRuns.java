@@ -2,7 +2,7 @@ package io.rondo.client.engine;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.planned.job.JobRequest;
-import io.rondo.engine.planned.job.NothingNew;
+import io.rondo.engine.planned.targets.NothingNew;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.reject.FailOn;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;

@@ -19,8 +19,8 @@ import io.rondo.base.log.Warnings;
 import io.rondo.client.PortableProgram;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.sampling.KeySampler;
+import io.rondo.engine.planned.JobSubmitter;
 import io.rondo.engine.planned.analysis.TaskCode;
-import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.planned.job.PathResolution;
@@ -217,9 +217,9 @@ class SurroundingsTest {
                 Map.of("rondo.fail-on-warning", "true"),
                 Settings.of(Map.of()),
                 SaveMode.ERROR_IF_EXISTS);
-        JobPlanner planner =
-                new JobPlanner(uri -> new LocalStorage(), new PathResolution(true), KeySampler::withRanges);
-        Map<String, String> settings = tasks.check(request, planner.plan(request, output -> {}));
+        JobSubmitter submitter =
+                new JobSubmitter(uri -> new LocalStorage(), new PathResolution(true), KeySampler::withRanges);
+        Map<String, String> settings = tasks.check(request, submitter.prepare(request, output -> {}));
         assertEquals(List.of(), Warnings.ofCommand());
         return settings;
     }

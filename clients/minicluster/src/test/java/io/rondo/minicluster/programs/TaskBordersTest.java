@@ -16,7 +16,7 @@ import io.rondo.base.log.LogLevel;
 import io.rondo.base.log.ProcessLog;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.sampling.KeySampler;
-import io.rondo.engine.planned.job.JobPlanner;
+import io.rondo.engine.planned.JobSubmitter;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.planned.job.PathResolution;
@@ -138,7 +138,7 @@ class TaskBordersTest {
         List<String> notices = new CopyOnWriteArrayList<>();
         ProcessLog.divert(event -> event.level() == LogLevel.INFO && notices.add(event.message()));
         try {
-            JobPlanner.Explained job = new JobPlanner(
+            JobSubmitter.Explained job = new JobSubmitter(
                             uri -> new LocalStorage(), new PathResolution(true), KeySampler::withRanges)
                     .explain(request);
             List<String> state = new ArrayList<>();

@@ -60,6 +60,11 @@ public class LocalStorage implements OutputStorage {
         }
     }
 
+    /** For messages: a local path without its scheme, and any other as it is. */
+    public static String readable(String uri) {
+        return uri.startsWith("file:") ? path(uri).toString() : uri;
+    }
+
     private static String uri(Path path) {
         String uri = path.toAbsolutePath().normalize().toUri().toString();
         return uri.endsWith("/") && uri.length() > "file:///".length() ? uri.substring(0, uri.length() - 1) : uri;

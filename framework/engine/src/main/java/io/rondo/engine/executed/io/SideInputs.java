@@ -9,7 +9,7 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.job.PathResolution;
-import io.rondo.engine.planned.job.WholeFiles;
+import io.rondo.engine.planned.listing.WholeFiles;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.InputPlan;
 import java.io.IOException;

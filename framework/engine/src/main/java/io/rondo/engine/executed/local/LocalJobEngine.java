@@ -13,11 +13,12 @@ import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.executed.connector.HeldResources;
 import io.rondo.engine.executed.operator.Emitters;
 import io.rondo.engine.executed.sampling.KeySampler;
+import io.rondo.engine.planned.JobSubmitter;
 import io.rondo.engine.planned.io.RecordLimits;
-import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.planned.job.PathResolution;
+import io.rondo.engine.planned.targets.Targets;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.NoOutput;
 import io.rondo.plan.format.RecordLimit;
@@ -70,13 +71,16 @@ public final class LocalJobEngine implements LocalEngine {
                     job.settings(),
                     Settings.of(Map.of()),
                     job.overwrite() ? SaveMode.OVERWRITE : SaveMode.ERROR_IF_EXISTS));
-            JobPlanner planner =
-                    new JobPlanner(storages, new PathResolution(true), KeySampler::withRanges, job.checksOutputs());
+            JobSubmitter submitter = new JobSubmitter(
+                    storages,
+                    new PathResolution(true),
+                    KeySampler::withRanges,
+                    job.checksOutputs() ? Targets.Scope.OUTPUTS : Targets.Scope.NONE);
             RecordLimit.Use limit = RecordLimits.use(request.settings());
             try (limit;
                     HeldResources held = new HeldResources();
                     LocalRun run =
-                            new LocalRun(job, held.collect(() -> planner.plan(request, output -> {})), storages)) {
+                            new LocalRun(job, held.collect(() -> submitter.prepare(request, output -> {})), storages)) {
                 return use.apply(run);
             }
         }

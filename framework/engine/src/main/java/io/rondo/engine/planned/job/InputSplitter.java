@@ -2,20 +2,18 @@ package io.rondo.engine.planned.job;
 
 import io.rondo.api.Input;
 import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.Increment;
-import io.rondo.api.io.IncrementalSource;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
 import io.rondo.base.error.RondoException;
-import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.RowGroups;
 import io.rondo.engine.planned.io.SourceSplits;
-import io.rondo.engine.planned.io.TrackedSource;
-import io.rondo.engine.planned.job.InputFiles.Found;
+import io.rondo.engine.planned.listing.InputFiles;
+import io.rondo.engine.planned.listing.InputFiles.Found;
+import io.rondo.engine.planned.listing.WholeFiles;
 import io.rondo.engine.planned.stage.JobLimits;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.InputPlan;
@@ -23,21 +21,16 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.reject.TappedInput;
 import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.Decompression;
-import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
-import java.util.function.Supplier;
 
 /**
  * Cuts a plan's inputs into splits, one for each map task. Files are cut at their blocks, and larger blocks at the
@@ -58,7 +51,6 @@ final class InputSplitter {
     private static final int HEAP_PER_SPLIT = 400;
 
     private final Function<String, Storage> storages;
-    private final BucketOutputs.Versions versions = new BucketOutputs.Versions();
     private final long splitBytes;
     private final int slots;
     private final Map<String, String> settings;
@@ -76,30 +68,20 @@ final class InputSplitter {
         this.settings = settings;
     }
 
-    /**
-     * Of an incremental input, only what is new.
-     *
-     * @param resolve turns a path of the plan into a URI
-     * @param isFixed whether an input's splits keep their size, whatever the slots are
-     */
-    List<InputSplit> split(
-            JobPlan plan, Function<String, String> resolve, Increments increments, IntPredicate isFixed) {
+    /** @param isFixed whether an input's splits keep their size, whatever the slots are */
+    List<InputSplit> split(JobPlan plan, Workload.Inputs inputs, IntPredicate isFixed) {
         List<InputSplit> splits = new ArrayList<>();
         for (int input = 0; input < plan.inputs().size(); input++) {
             InputPlan<?, ?> description = plan.inputs().get(input);
             if (description.source().isPresent()) {
-                splits.addAll(fromSource(input, description.source().get(), increments.splits(input)));
+                splits.addAll(fromSource(
+                        input, description.source().get(), inputs.newSplits().get(input)));
             } else {
                 Input<?, ?> files = description.files().orElseThrow();
                 boolean uncut =
                         description.tapped().filter(TappedInput::setsFilesAside).isPresent();
                 splits.addAll(fromFiles(
-                        input,
-                        files,
-                        increments.files(input).orElseGet(() -> list(files, resolve, false, new HashSet<>())),
-                        uncut,
-                        plan.numbers(input),
-                        isFixed.test(input)));
+                        input, files, inputs.files().get(input), uncut, plan.numbers(input), isFixed.test(input)));
             }
         }
         requireTaskLimit(splits.size());
@@ -123,60 +105,17 @@ final class InputSplitter {
         }
     }
 
-    private List<InputSplit> fromSource(int input, Source<?, ?, ?> source, Optional<List<? extends Split>> known) {
-        return asking(source, () -> {
-            List<? extends Split> splits = known.orElseGet(() -> ConnectorFailure.calling(
-                    source.name(), () -> Objects.requireNonNull(source.splits(splitBytes), "splits returned null")));
+    /** @param known null unless the source is incremental */
+    private List<InputSplit> fromSource(int input, Source<?, ?, ?> source, List<? extends Split> known) {
+        return new SourceCalls(storages).asking(source, () -> {
+            List<? extends Split> splits = known != null
+                    ? known
+                    : ConnectorFailure.calling(
+                            source.name(),
+                            () -> Objects.requireNonNull(source.splits(splitBytes), "splits returned null"));
             requireTaskLimit(splits.size());
             return SourceSplits.of(input, source, splits);
         });
-    }
-
-    /** What a source has after a position. */
-    Increment<?> increment(IncrementalSource<?, ?, ?> source, Optional<String> position) {
-        return ask(
-                source,
-                () -> Objects.requireNonNull(source.splitsAfter(position, splitBytes), "splitsAfter returned null"));
-    }
-
-    /** As {@link TrackedSource#fixEnd}. Any other source is only asked for the result. */
-    Supplier<Increment<?>> fixEnd(IncrementalSource<?, ?, ?> source, Optional<String> position, boolean repeatable) {
-        if (source instanceof TrackedSource table) {
-            var cut = ask(source, () -> table.fixEnd(position, splitBytes, repeatable));
-            return () -> ask(source, cut);
-        }
-        return () -> increment(source, position);
-    }
-
-    /** Words what a source throws as a refusal of the job. */
-    <T> T ask(Source<?, ?, ?> source, Callable<T> question) {
-        return asking(source, () -> ConnectorFailure.calling(source.name(), question));
-    }
-
-    private <T> T asking(Source<?, ?, ?> source, Supplier<T> question) {
-        JobStorages.Use files = JobStorages.use(storages);
-        try (files) {
-            return question.get();
-        } catch (ConnectorFailure e) {
-            throw RondoException.user("input-unreadable", "Cannot read " + e.getMessage(), e);
-        } catch (LinkageError e) {
-            throw RondoException.user(
-                    "input-unreadable",
-                    "Cannot read " + source.name() + ": "
-                            + MissingClass.advice(e).orElseGet(e::toString),
-                    e);
-        }
-    }
-
-    /**
-     * @param drained whether the input was read before, and its files may have been taken away since
-     * @param expired gets the files that earlier jobs have added to a prefix, and that are deleted
-     */
-    List<Found> list(Input<?, ?> description, Function<String, String> resolve, boolean drained, Set<String> expired) {
-        InputFiles files = new InputFiles(storages, resolve, versions, drained);
-        List<Found> all = files.ofAll(description.paths());
-        expired.addAll(files.expired());
-        return all;
     }
 
     /**
@@ -199,14 +138,9 @@ final class InputSplitter {
                 add(packer, found, description.format(), compression, uncut);
             }
         } catch (IOException e) {
-            throw unreadable(description.name(), e);
+            throw InputFiles.unreadable(description.name(), e);
         }
         return packer.finish();
-    }
-
-    static RondoException unreadable(String path, IOException e) {
-        String message = e instanceof UnreadableInput ? e.getMessage() : "The input " + path + " cannot be read: " + e;
-        return RondoException.user("input-unreadable", message, e);
     }
 
     private void add(Packer packer, Found found, InputFormat<?, ?> format, Optional<String> compression, boolean uncut)

@@ -10,15 +10,15 @@ import io.rondo.api.SaveMode;
  * @param mode of a directory
  */
 public record PlannedOutput(String name, String place, boolean isSink, SaveMode mode, boolean singleFile) {
-    static PlannedOutput directory(String name, String uri, SaveMode mode) {
+    public static PlannedOutput directory(String name, String uri, SaveMode mode) {
         return new PlannedOutput(name, uri, false, mode, false);
     }
 
-    static PlannedOutput file(String name, String uri, SaveMode mode) {
+    public static PlannedOutput file(String name, String uri, SaveMode mode) {
         return new PlannedOutput(name, uri, false, mode, true);
     }
 
-    static PlannedOutput sink(String name, String sink) {
+    public static PlannedOutput sink(String name, String sink) {
         return new PlannedOutput(name, sink, true, SaveMode.ERROR_IF_EXISTS, false);
     }
 
@@ -27,12 +27,13 @@ public record PlannedOutput(String name, String place, boolean isSink, SaveMode 
         return mode == SaveMode.OVERWRITE;
     }
 
-    boolean mayExist() {
+    /** Whether the job goes on if it finds an earlier output there. */
+    public boolean mayExist() {
         return mode != SaveMode.ERROR_IF_EXISTS;
     }
 
     /** Whether the job's files will lie beside earlier ones. */
-    boolean adds() {
+    public boolean adds() {
         return mayExist() && !overwrite();
     }
 }

@@ -10,6 +10,8 @@ import java.util.List;
 /**
  * The program of a job whose only outputs are positions. So a position that moves without rows is reserved, decided and
  * recovered as any other, on each storage and engine.
+ *
+ * <p>Journals and the records of runs store the name of a job's program, so this class must keep its name and its package.
  */
 public final class PositionUpdate implements Program {
     private final List<Move> moves;
@@ -23,7 +25,7 @@ public final class PositionUpdate implements Program {
         this.moves = List.copyOf(moves);
     }
 
-    List<Move> moves() {
+    public List<Move> moves() {
         return moves;
     }
 

@@ -1,6 +1,7 @@
 /**
- * Plans a job on the client: loads the program, checks its outputs, cuts its inputs into splits and samples keys. Start
- * with {@link io.rondo.engine.planned.job.JobPlanner}.
+ * Plans a job on the client: loads and defines the program, cuts its inputs into splits and samples keys. Start with {@link
+ * io.rondo.engine.planned.job.JobPlanner}. It is told in a {@link io.rondo.engine.planned.job.Workload} what the job reads
+ * and writes, and asks no target.
  *
  * <p>The planner knows the slots and the memory of this machine, or of the cluster's workers. {@code InputWork} cuts an
  * input so that each slot gets equally many splits. {@code ReducerCount} gives a sort enough partitions for each to fit

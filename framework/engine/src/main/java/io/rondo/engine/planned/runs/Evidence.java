@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is known of the earlier tries of a load. It grows while the job is planned, since a load that is done should not
+ * What is known of the earlier tries of a load. It grows while the job is prepared, since a load that is done should not
  * need its input any more: first the targets are asked, then the position, and last the job is compared with dead runs.
  *
  * @param id empty unless the submitter has given one

@@ -50,7 +50,7 @@ public record JobPlan(
     /** The setting with the time at which the planning of a job began, if the job replaces rows of a table. */
     public static final String BEGAN = "rondo.began";
 
-    /** Begins the settings by which the planner tells the tables of a job with a run id what it has found. */
+    /** Begins the settings by which the submitter tells the tables of a job with a run id what it has found. */
     public static final String LOAD = "rondo.load.";
 
     /** The setting with the digest of the input files, which is empty if there are none to compare. */

@@ -12,7 +12,7 @@ import io.rondo.api.Text;
 import io.rondo.base.config.Settings;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.sampling.KeySampler;
-import io.rondo.engine.planned.job.JobPlanner;
+import io.rondo.engine.planned.JobSubmitter;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.planned.job.PathResolution;
@@ -52,7 +52,7 @@ class IdleTimeTest {
                 Map.of(),
                 Settings.of(Map.of()),
                 SaveMode.ERROR_IF_EXISTS);
-        return new JobPlanner(uri -> new LocalStorage(), new PathResolution(true), KeySampler::withRanges)
+        return new JobSubmitter(uri -> new LocalStorage(), new PathResolution(true), KeySampler::withRanges)
                 .explain(request)
                 .graph();
     }

@@ -15,6 +15,7 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.sampling.KeySampler;
+import io.rondo.engine.planned.JobSubmitter;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.Layouts;
@@ -100,9 +101,9 @@ class FewerTasksTest {
                 Map.of("rondo.batch-threshold", threshold, "rondo.split-size", "8k"),
                 Settings.of(Map.of(SettingKey.SLOTS.key(), "2")),
                 SaveMode.ERROR_IF_EXISTS);
-        JobPlanner planner =
-                new JobPlanner(uri -> new LocalStorage(), new PathResolution(true), KeySampler::withRanges);
-        assertEquals(tasks, planner.explain(request).graph().stages().get(0).tasks());
+        JobSubmitter submitter =
+                new JobSubmitter(uri -> new LocalStorage(), new PathResolution(true), KeySampler::withRanges);
+        assertEquals(tasks, submitter.explain(request).graph().stages().get(0).tasks());
     }
 
     @Test

@@ -7,7 +7,6 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
 import io.rondo.api.Program;
 import io.rondo.api.Range;
-import io.rondo.api.SaveMode;
 import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
@@ -17,6 +16,8 @@ import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.io.RowGroups;
+import io.rondo.engine.planned.listing.InputFiles.Found;
+import io.rondo.engine.planned.listing.JobListing;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -76,15 +77,15 @@ class InputSplitterTest {
     }
 
     private static List<InputSplit> split(InputSplitter splitter, Program program) {
+        return split(splitter, new LocalStorage(), program);
+    }
+
+    private static List<InputSplit> split(InputSplitter splitter, Storage storage, Program program) {
         JobPlan plan = Plans.define(program, List.of());
-        Increments none = new Increments(
-                plan,
-                Map.of(),
-                SaveMode.ERROR_IF_EXISTS,
-                Map.of(),
-                uri -> new LocalStorage(),
-                new PathResolution(true));
-        return splitter.split(plan, path -> path, none, input -> false);
+        List<Found> files = new JobListing(uri -> storage, path -> path)
+                .of(plan.inputs().get(0).paths(), false)
+                .files();
+        return splitter.split(plan, new Workload.Inputs(Map.of(0, files), Map.of()), input -> false);
     }
 
     /** The names of the files in each split. */
@@ -94,7 +95,8 @@ class InputSplitterTest {
     }
 
     private static List<List<String>> split(Folder directory, long splitBytes, Program program) {
-        List<InputSplit> splits = split(new InputSplitter(uri -> directory, splitBytes, Map.of(), 1), program);
+        List<InputSplit> splits =
+                split(new InputSplitter(uri -> directory, splitBytes, Map.of(), 1), directory, program);
         return splits.stream()
                 .map(split -> split.slices().stream()
                         .map(slice -> slice.uri().substring("memory:/in/".length()))

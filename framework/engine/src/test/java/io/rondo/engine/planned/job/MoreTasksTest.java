@@ -17,6 +17,7 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.sampling.KeySampler;
+import io.rondo.engine.planned.JobSubmitter;
 import io.rondo.engine.recorded.InputSplit;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -101,9 +102,9 @@ class MoreTasksTest {
                         SettingKey.WORKER_MEMORY.key(),
                         settings.getOrDefault(SettingKey.WORKER_MEMORY.key(), "8g"))),
                 SaveMode.ERROR_IF_EXISTS);
-        JobPlanner.PlannedJob job = new JobPlanner(
+        JobPlanner.PlannedJob job = new JobSubmitter(
                         uri -> new LocalStorage(), new PathResolution(true), KeySampler::withRanges)
-                .plan(request, output -> {});
+                .prepare(request, output -> {});
         assertEquals(job.splits().size(), job.graph().stages().get(0).tasks());
         assertTrue(job.reducers() <= 1, "the part files stay");
         return job.splits();

@@ -8,7 +8,7 @@ import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.executed.io.SplitReader.Opener;
 import io.rondo.engine.planned.job.PathResolution;
-import io.rondo.engine.planned.job.WholeFiles;
+import io.rondo.engine.planned.listing.WholeFiles;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.csv.GridOptions;
 import io.rondo.formats.file.Note;

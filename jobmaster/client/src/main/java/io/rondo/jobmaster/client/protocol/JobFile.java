@@ -1,7 +1,7 @@
 package io.rondo.jobmaster.client.protocol;
 
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
-import io.rondo.engine.planned.job.ReplacedInput;
+import io.rondo.engine.planned.listing.ReplacedInput;
 import io.rondo.engine.planned.physical.PhysicalPlan;
 import io.rondo.engine.planned.position.PositionPiece;
 import io.rondo.engine.planned.stage.EarlierSizes;

@@ -14,13 +14,13 @@ import io.rondo.dfs.model.StoreUri;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.executed.sampling.KeySampler;
-import io.rondo.engine.planned.job.JobPlanner;
+import io.rondo.engine.planned.JobSubmitter;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.engine.planned.job.PlannedOutput;
-import io.rondo.engine.planned.job.PlanningListener;
 import io.rondo.engine.planned.stage.JobLevel;
+import io.rondo.engine.planned.targets.SubmissionListener;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
@@ -59,11 +59,11 @@ public final class JobPreparation {
 
     /** Throws USER errors that say what to correct. In that case nothing is left in the store. */
     public JobSubmission prepare(JobRequest request) {
-        return prepare(request, PlanningListener.NONE);
+        return prepare(request, SubmissionListener.NONE);
     }
 
     /** Prepares a job as above, and tells the listener. */
-    public JobSubmission prepare(JobRequest request, PlanningListener listener) {
+    public JobSubmission prepare(JobRequest request, SubmissionListener listener) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(request.program().loader()); // user code may load classes with it, as in a task
@@ -74,9 +74,9 @@ public final class JobPreparation {
         }
     }
 
-    private JobSubmission prepared(JobRequest request, PlanningListener listener) {
-        PlannedJob job = new JobPlanner(storages, paths, KeySampler::withRanges)
-                .plan(request, output -> requireWritable(target(output, request.settings())), listener);
+    private JobSubmission prepared(JobRequest request, SubmissionListener listener) {
+        PlannedJob job = new JobSubmitter(storages, paths, KeySampler::withRanges)
+                .prepare(request, output -> requireWritable(target(output, request.settings())), listener);
         // Local files are not uploaded, so the store may go on starting until the job file is ready.
         JobSubmission submission = submission(
                 request, job, new Artifacts(paths.local() ? null : store.get(), paths.local()), otherProcesses(job));

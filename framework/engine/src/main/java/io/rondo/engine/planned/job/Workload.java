@@ -1,0 +1,35 @@
+package io.rondo.engine.planned.job;
+
+import io.rondo.api.io.Split;
+import io.rondo.engine.planned.listing.InputFiles.Found;
+import io.rondo.engine.planned.listing.ReplacedInput;
+import io.rondo.engine.planned.position.PositionPiece;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a job that has to run reads and writes. All of it is settled before the job is planned.
+ *
+ * @param outputs those of the plan in their order, and then the positions and the lists of run ids
+ * @param positions what the job writes to these last outputs
+ * @param settings tell the job's sinks what has been found, in addition to the settings of the request
+ */
+public record Workload(
+        Inputs inputs,
+        List<PlannedOutput> outputs,
+        List<PositionPiece> positions,
+        List<ReplacedInput> replacedInputs,
+        Map<String, String> settings) {
+    /**
+     * By the numbers of the plan's inputs. A source that is read whole is in neither map: the planner asks it for its splits.
+     *
+     * @param files of each input of files; of an incremental one, only the new
+     * @param newSplits of each incremental source
+     */
+    public record Inputs(Map<Integer, List<Found>> files, Map<Integer, List<? extends Split>> newSplits) {}
+
+    /** For a job that is only explained. */
+    public static Workload withoutOutputs(Inputs inputs) {
+        return new Workload(inputs, List.of(), List.of(), List.of(), Map.of());
+    }
+}

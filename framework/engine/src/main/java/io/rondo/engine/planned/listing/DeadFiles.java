@@ -1,0 +1,119 @@
+package io.rondo.engine.planned.listing;
+
+import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.data.storage.Storage.Entry;
+import io.rondo.engine.planned.listing.InputFiles.Found;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Warns of an input directory that certainly has files which its writer would not read: replaced, deleted or never committed.
+ * Such directories are often whole, so they are not refused as {@link TableDirectories} are.
+ */
+final class DeadFiles {
+    /** Hive pads its write ids to seven digits. A base has the rows of all writes up to its id. */
+    private static final Pattern HIVE =
+            Pattern.compile("(?:base|(delete_)?delta_(\\d{7,18}))_(\\d{7,18})(?:_\\d+)?(?:_v\\d+)?");
+
+    private static final Pattern DUCKLAKE_DELETES = Pattern.compile("ducklake-[0-9a-f-]{36}-delete\\.parquet");
+
+    private static final String SPARK_LOG = "_spark_metadata";
+    private static final Pattern SPARK_BATCH = Pattern.compile("(\\d{1,18})(\\.compact)?");
+    private static final Pattern SPARK_FILE = Pattern.compile("\"path\":\"[^\"]*/([^\"/]+)\"");
+
+    /** A larger file of a log is not read, and then nothing is certain. */
+    private static final int MAX_LOG_BYTES = 16 << 20;
+
+    private final Listings listings;
+
+    /** A directory of Hive, with the range of write ids whose rows it has. */
+    private record Writes(String name, long first, long last, boolean deletes) {
+        boolean replaces(Writes other) {
+            return first <= other.first && last >= other.last && last - first > other.last - other.first;
+        }
+    }
+
+    DeadFiles(Listings listings) {
+        this.listings = listings;
+    }
+
+    /** @param files all that will be read below the directory */
+    void warn(Found directory, List<Found> files) throws IOException {
+        Storage storage = directory.storage();
+        List<Entry> children = listings.list(storage, directory.file());
+        List<String> names = children.stream().map(storage::name).toList();
+        Optional<String> finding = inHive(names).or(() -> inDuckLake(names));
+        if (names.contains(SPARK_LOG)) {
+            finding = finding.or(() -> inSparkStream(storage, children.get(names.indexOf(SPARK_LOG)), files));
+        }
+        finding.ifPresent(text -> Warnings.give("The input " + directory.file().uri() + " " + text
+                + ". Rondo reads all its files, so the job gets rows that are not the table's. Export the table, or name"
+                + " only its live files."));
+    }
+
+    private static Optional<String> inHive(List<String> names) {
+        List<Writes> all = names.stream()
+                .map(HIVE::matcher)
+                .filter(Matcher::matches)
+                .map(name -> new Writes(
+                        name.group(),
+                        name.group(2) == null ? 0 : Long.parseLong(name.group(2)),
+                        Long.parseLong(name.group(3)),
+                        name.group(1) != null))
+                .toList();
+        List<Writes> wide = all.stream().filter(each -> each.first < each.last).toList();
+        return all.stream()
+                .filter(each -> each.deletes || wide.stream().anyMatch(other -> other.replaces(each)))
+                .findFirst()
+                .map(dead -> "is a transactional table of Hive, in which " + dead.name
+                        + (dead.deletes ? " deletes rows" : " has been replaced"));
+    }
+
+    private static Optional<String> inDuckLake(List<String> names) {
+        return names.stream()
+                .filter(DUCKLAKE_DELETES.asMatchPredicate())
+                .findFirst()
+                .map(name -> "is a table of DuckLake, in which " + name + " deletes rows");
+    }
+
+    /** Each batch of the log lists its files, and a compacted one those of all earlier batches too. */
+    private Optional<String> inSparkStream(Storage storage, Entry log, List<Found> files) {
+        try {
+            NavigableMap<Long, Entry> batches = new TreeMap<>();
+            for (Entry batch : listings.list(storage, log)) {
+                Matcher name = SPARK_BATCH.matcher(storage.name(batch));
+                if (name.matches()) {
+                    batches.put(Long.parseLong(name.group(1)), batch);
+                }
+            }
+            Set<String> live = new HashSet<>();
+            for (Entry batch : batches.descendingMap().values()) {
+                if (batch.length() > MAX_LOG_BYTES) {
+                    return Optional.empty();
+                }
+                String text = new String(storage.readStart(batch, MAX_LOG_BYTES), StandardCharsets.UTF_8);
+                SPARK_FILE.matcher(text).results().forEach(path -> live.add(path.group(1)));
+                if (storage.name(batch).endsWith(".compact")) {
+                    break;
+                }
+            }
+            return files.stream()
+                    .map(file -> storage.name(file.file()))
+                    .filter(name -> !live.contains(name))
+                    .findFirst()
+                    .map(name -> "is the output of a stream of Spark, whose log " + SPARK_LOG + " lacks " + name);
+        } catch (IOException | RondoException e) {
+            return Optional.empty(); // a user may have the right to read the files, and not the log
+        }
+    }
+}

@@ -1,0 +1,205 @@
+package io.rondo.engine.planned.targets;
+
+import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
+import io.rondo.base.text.ShellWords;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.BucketLayout;
+import io.rondo.engine.data.storage.HiddenNames;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.io.IdClaims;
+import io.rondo.engine.planned.io.RunLedger;
+import io.rondo.engine.planned.listing.InputFiles;
+import io.rondo.engine.planned.listing.ListedFiles;
+import io.rondo.engine.planned.position.Position;
+import io.rondo.engine.planned.runs.Evidence.Commit;
+import io.rondo.engine.planned.runs.Evidence.Fate;
+import io.rondo.engine.planned.runs.Evidence.Target;
+import io.rondo.engine.recorded.CounterNames;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The run ids beside a directory or file, as one look has found them. They are stored as a {@link Position} is: the list is
+ * one more output of a job, so it changes with the job's decision, and its reservation keeps a second run out.
+ *
+ * <p>Each id is a source, with its time as the text. It is also a target, whose state has a word {@code
+ * TRACE:SUBMISSION:INPUT} for each commit. 0.6.0 skips the targets, and drops them when it writes.
+ */
+public record IdList(Storage storage, String directory, Position ids, boolean reserved) {
+    private static final Pattern TAGGED = Pattern.compile("-\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    /** The counter of the records in all outputs, and so of the rejects too. */
+    private static final String WRITTEN = "rondo.output-records";
+
+    /** By what the files of a load are known. The names are stored. */
+    enum Trace {
+        /** They have its submission in their names. */
+        ADDED,
+        /** It has made the whole directory, so outside a bucket they are named after no job. */
+        WHOLE,
+        /** Its rows may all have gone to the job's other outputs. */
+        UNKNOWN,
+        NO_ROWS,
+        REPLACED
+    }
+
+    /** @param submission empty for the last load, which wrote the list before it had run */
+    private record Note(Trace trace, String submission, String input) {
+        static Note parse(String word) {
+            String[] parts = word.split(":", -1);
+            return new Note(Trace.valueOf(parts[0]), parts[1], parts[2]);
+        }
+
+        /** @param success the marker of the list, which is that of the last load */
+        Note completedBy(byte[] success) {
+            if (!submission.isEmpty()) {
+                return this;
+            }
+            boolean wrote = counter(success, WRITTEN) > counter(success, CounterNames.REJECTED_ROWS);
+            return new Note(wrote ? trace : Trace.NO_ROWS, ListedFiles.submission(success), input);
+        }
+
+        private static long counter(byte[] success, String name) {
+            Matcher line = Pattern.compile("\n    \"" + Pattern.quote(name) + "\": (\\d{1,18})")
+                    .matcher(new String(success, StandardCharsets.UTF_8));
+            return line.find() ? Long.parseLong(line.group(1)) : 0;
+        }
+
+        boolean hasWritten(String name) {
+            return name.contains(submission)
+                    || (trace == Trace.WHOLE && !TAGGED.matcher(name).find());
+        }
+
+        String word() {
+            return trace + ":" + submission + ":" + input;
+        }
+    }
+
+    /** The URI of the list. */
+    static String of(String directory) {
+        return HiddenNames.beside(directory.replaceFirst("/$", "")) + HiddenNames.IDS;
+    }
+
+    public static IdList read(Storage storage, String directory) {
+        PositionDirectory list = new PositionDirectory(storage, of(directory));
+        Position ids = list.read();
+        boolean reserved = list.isReserved(); // the run that holds it may not have published all its outputs yet
+        if (!reserved && !ids.targets().isEmpty()) {
+            byte[] success = list.success();
+            ids.targets().replaceAll((id, words) -> words(notes(words).map(note -> note.completedBy(success))));
+        }
+        return new IdList(storage, directory, ids, reserved);
+    }
+
+    private static Stream<Note> notes(String words) {
+        return Stream.ofNullable(words)
+                .flatMap(all -> Stream.of(all.split(" ")))
+                .map(Note::parse);
+    }
+
+    private static String words(Stream<Note> notes) {
+        return notes.limit(RunLedger.MAX_IDS).map(Note::word).collect(Collectors.joining(" "));
+    }
+
+    public List<IdClaims.Load> loads() {
+        return ids.sources().entrySet().stream()
+                .map(id -> new IdClaims.Load(Optional.of(id.getKey()), Optional.of(Instant.parse(id.getValue()))))
+                .toList();
+    }
+
+    /** What it shows of an id. */
+    Target find(String id) {
+        String name = LocalStorage.readable(directory);
+        if (reserved) {
+            return new Target(
+                    name,
+                    Optional.of("Another run is writing to " + name + ". Wait for its end."
+                            + " If it ran without a cluster and has died, or a cluster has lost it, run bin/rondo recover "
+                            + ShellWords.path(LocalStorage.readable(of(directory))) + "."),
+                    List.of());
+        }
+        Stream<Note> notes = ids.sources().containsKey(id) && !ids.targets().containsKey(id)
+                ? Stream.of(new Note(Trace.UNKNOWN, "", ""))
+                : notes(ids.targets().get(id));
+        return new Target(
+                name,
+                Optional.empty(),
+                notes.map(note -> new Commit(note.input(), fate(note))).toList());
+    }
+
+    private Fate fate(Note note) {
+        String uri = directory.replaceFirst("/$", "");
+        try {
+            if (!BucketLayout.isTaken(storage, uri)) { // a job that adds to a directory sets it aside for a moment
+                return storage.stat(HiddenNames.beside(uri) + HiddenNames.RESERVED)
+                                        .isPresent()
+                                || BucketLayout.isTaken(storage, uri)
+                        ? Fate.INTACT
+                        : Fate.REMOVED;
+            } else if (note.trace() == Trace.REPLACED) {
+                return Fate.REPLACED;
+            } else if (note.trace() == Trace.UNKNOWN
+                    || note.trace() == Trace.NO_ROWS
+                    || storage.stat(uri).filter(Storage.Entry::directory).isEmpty()
+                    || hasFile(uri, note::hasWritten)) {
+                return Fate.INTACT;
+            }
+            return hasFile(uri, any -> true) ? Fate.REPLACED : Fate.EMPTIED;
+        } catch (IOException | RondoException e) {
+            Warnings.notice("It is not known whether " + LocalStorage.readable(directory) + " is still there: "
+                    + e.getMessage());
+            return Fate.INTACT;
+        }
+    }
+
+    private boolean hasFile(String uri, Predicate<String> names) throws IOException {
+        for (Storage.Entry child : storage.list(uri)) {
+            String name = storage.name(child);
+            if (!InputFiles.hidden(name) && (child.directory() ? hasFile(child.uri(), names) : names.test(name))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * The list after one more load.
+     *
+     * @param adds whether it leaves the earlier files in place
+     * @param alone whether the job has no other output
+     */
+    Position with(String id, String input, boolean adds, boolean alone) {
+        Position next = Position.begin();
+        Instant oldest = next.time().minus(RunLedger.RETENTION);
+        next.sources().put(id, next.time().toString());
+        ids.sources().entrySet().stream()
+                .filter(entry -> !entry.getKey().equals(id)
+                        && !Instant.parse(entry.getValue()).isBefore(oldest))
+                .sorted(Map.Entry.<String, String>comparingByValue().reversed())
+                .limit(RunLedger.MAX_IDS - 1L)
+                .forEachOrdered(entry -> next.sources().put(entry.getKey(), entry.getValue()));
+        Trace trace = adds ? Trace.ADDED : Trace.WHOLE;
+        Note own = new Note(alone ? trace : Trace.UNKNOWN, "", input);
+        for (String known : next.sources().keySet()) {
+            Stream<Note> earlier = notes(ids.targets().get(known))
+                    .map(note -> adds || note.trace() == Trace.NO_ROWS
+                            ? note
+                            : new Note(Trace.REPLACED, note.submission(), note.input()));
+            String words = words(known.equals(id) ? Stream.concat(Stream.of(own), earlier) : earlier);
+            if (!words.isEmpty()) {
+                next.targets().put(known, words);
+            }
+        }
+        return next;
+    }
+}
