@@ -9,7 +9,6 @@ import io.rondo.engine.data.codec.DataType;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.KeyHash;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -107,34 +106,5 @@ public record ShuffleShape<K, V>(
                 boundaries,
                 partitions,
                 new GroupPartitions());
-    }
-
-    /**
-     * Notices a partitioner that sends records of one group to different reducers, each of which would then give a result
-     * for a part of the group. It remembers recent groups only, so it does not find every such mistake. Not thread-safe.
-     */
-    static final class GroupPartitions {
-        private static final int REMEMBERED = 1 << 10;
-
-        private final byte[][] groups = new byte[REMEMBERED][];
-        private final int[] partitions = new int[REMEMBERED];
-
-        /**
-         * Throws if the group had another partition before.
-         *
-         * @param length of the part of the encoded key that determines its group
-         */
-        void require(int partition, Object key, byte[] bytes, int offset, int length) {
-            int place = (int) KeyHash.hash(bytes, offset, length) & REMEMBERED - 1;
-            byte[] group = groups[place];
-            if (group == null || !Arrays.equals(group, 0, group.length, bytes, offset, offset + length)) {
-                groups[place] = Arrays.copyOfRange(bytes, offset, offset + length);
-                partitions[place] = partition;
-            } else if (partitions[place] != partition) {
-                throw new IllegalStateException("partitionBy gave " + partition + " for the key " + key + ", and "
-                        + partitions[place] + " for another key of the same group. It may use only the components that"
-                        + " groupBy names.");
-            }
-        }
     }
 }

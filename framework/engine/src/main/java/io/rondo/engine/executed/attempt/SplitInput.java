@@ -1,6 +1,5 @@
 package io.rondo.engine.executed.attempt;
 
-import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.base.error.ErrorCode;
@@ -22,7 +21,6 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -171,39 +169,6 @@ final class SplitInput implements TaskInput {
         }
         if (files > 0) {
             counters.put(CounterNames.INPUT_FILES, files);
-        }
-    }
-
-    /** An input file that measures the time of its reads. Its monitor guards the file, since a lent thread may read ahead. */
-    private record TimedInputFile(InputFile file, AttemptTimer timer, Thread owner) implements InputFile {
-        TimedInputFile(InputFile file, AttemptTimer timer) {
-            this(file, timer, Thread.currentThread());
-        }
-
-        @Override
-        public long length() {
-            return file.length();
-        }
-
-        @Override
-        public synchronized int read(long position, byte[] target, int offset, int length) throws IOException {
-            if (Thread.currentThread() != owner) {
-                return file.read(position, target, offset, length);
-            }
-            AttemptTimer.Work before = timer.switchTo(AttemptTimer.Work.READING);
-            int read = file.read(position, target, offset, length);
-            timer.switchTo(before);
-            return read;
-        }
-
-        @Override
-        public synchronized void willRead(List<ByteRange> ranges) {
-            file.willRead(ranges);
-        }
-
-        @Override
-        public synchronized void close() throws IOException {
-            file.close();
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.rondo.engine.executed.io;
 
-import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
@@ -9,15 +8,11 @@ import io.rondo.engine.data.batch.BatchReader;
 import io.rondo.engine.data.batch.Ranges;
 import io.rondo.engine.data.batch.SkippingReader;
 import io.rondo.engine.recorded.InputSplit;
-import io.rondo.engine.recorded.reject.RejectingReader;
 import io.rondo.engine.recorded.reject.TappedInput;
-import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.format.GuessingReader;
-import io.rondo.plan.format.RecordLimit;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -99,56 +94,12 @@ final class SlicesReader implements SplitReader {
         if (tapped.isEmpty() || !tapped.get().setsFilesAside()) {
             return false;
         }
-        Optional<String> problem = problemOfFile();
+        Optional<String> problem = TrialRead.problem(format, file, slice);
         if (problem.isPresent()) {
             tapped.get().setAside(slice, problem.get());
             bytesBefore += slice.length();
         }
         return problem.isPresent();
-    }
-
-    /**
-     * Why the file is bad as a whole; empty if at most single rows are. It reads the file to its end and drops the rows, since
-     * one that was passed on could not be taken back. Throws what is not the file's fault: a failure of the storage, or a
-     * limit of the job. Leaves the file open.
-     */
-    private Optional<String> problemOfFile() throws IOException {
-        try (RecordReader<?, ?> trial = format.open(new Borrowed(file), slice)) {
-            ((RejectingReader) trial).setAside((key, line, text, column, reason) -> {});
-            while (trial.next()) {
-                // only the failure counts
-            }
-            return Optional.empty();
-        } catch (UnreadableInput e) {
-            if (RecordLimit.hasRefused(e)) {
-                throw e;
-            }
-            return e.getMessage().lines().findFirst();
-        } catch (IOException | RuntimeException e) {
-            throw e;
-        } catch (Exception e) {
-            throw new IOException(e);
-        }
-    }
-
-    private record Borrowed(InputFile file) implements InputFile {
-        @Override
-        public long length() {
-            return file.length();
-        }
-
-        @Override
-        public int read(long position, byte[] target, int offset, int length) throws IOException {
-            return file.read(position, target, offset, length);
-        }
-
-        @Override
-        public void willRead(List<ByteRange> ranges) {
-            file.willRead(ranges);
-        }
-
-        @Override
-        public void close() {}
     }
 
     @Override

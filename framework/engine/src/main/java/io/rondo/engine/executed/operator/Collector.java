@@ -10,8 +10,6 @@ import io.rondo.engine.executed.operator.NarrowSteps.Results;
 import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.planned.physical.Layout;
 import io.rondo.plan.bytes.ByteOutput;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Makes batches of single records, and notes where each came from. User code may be given its emitter: the first
@@ -60,7 +58,7 @@ final class Collector extends ObjectOperator implements ColumnEmitter.Rows, Curs
     }
 
     static Collector of(OperatorContext context) {
-        Collector collector = new Collector(context.output(), context.host(), context.batches());
+        Collector collector = new Collector(context.output(), context.batchHost(), context.batches());
         context.task().checks().add(collector::check);
         return collector;
     }
@@ -187,47 +185,5 @@ final class Collector extends ObjectOperator implements ColumnEmitter.Rows, Curs
     @Override
     public long position(int row) {
         return positions[row];
-    }
-
-    /**
-     * Estimates the memory of each row of a batch while that is filled. Strings and byte arrays know their lengths. Other
-     * objects would have to be encoded, so one row of every few stands for its neighbours. For one thread.
-     */
-    private static final class RowWeights {
-        private static final int SAMPLED_EVERY = 64;
-
-        private final Schema schema;
-        private final Column[] columns;
-        private final Object[][] measured;
-        private final boolean samples;
-
-        RowWeights(Schema schema, Column[] columns) {
-            this.schema = schema;
-            this.columns = columns;
-            int[] varying = schema.varying();
-            List<Object[]> withLengths = new ArrayList<>();
-            for (int column : varying) {
-                if (schema.type(column) == String.class || schema.type(column) == byte[].class) {
-                    withLengths.add(columns[column].objects);
-                }
-            }
-            this.measured = withLengths.toArray(new Object[0][]);
-            this.samples = measured.length < varying.length;
-        }
-
-        /** The bytes that a row adds to its batch. */
-        long of(int row) {
-            long bytes = 0;
-            for (Object[] objects : measured) {
-                Object value = objects[row];
-                bytes +=
-                        value instanceof String text ? text.length() : value instanceof byte[] array ? array.length : 0;
-            }
-            return samples && row % SAMPLED_EVERY == SAMPLED_EVERY - 1 ? bytes + sample(row, bytes) : bytes;
-        }
-
-        private long sample(int row, long known) {
-            return SAMPLED_EVERY * (schema.weigh(columns, row, row + 1) - known);
-        }
     }
 }

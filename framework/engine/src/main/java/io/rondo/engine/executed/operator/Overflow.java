@@ -5,15 +5,18 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.executed.table.Schema;
+import java.io.Closeable;
 import java.io.IOException;
 
 /** The rows of a bucket that is too large for a table, cut into smaller ones in a scratch file. */
-final class Overflow extends SpilledChunks {
+final class Overflow implements Scatter.Buckets, Closeable {
     static final int BUCKETS = 16;
 
     /** Rows that are still too many after this many cuts have few different keys. */
     static final int MAX_LEVEL = 4;
 
+    private final BatchHost host;
+    private final SpilledChunks chunks;
     private final long seed;
 
     /**
@@ -28,7 +31,8 @@ final class Overflow extends SpilledChunks {
     }
 
     private Overflow(BatchHost host, long seed) throws IOException {
-        super(host, BUCKETS);
+        this.host = host;
+        this.chunks = new SpilledChunks(host, BUCKETS);
         this.seed = seed;
     }
 
@@ -38,6 +42,26 @@ final class Overflow extends SpilledChunks {
     }
 
     void write(Shape keys, Schema schema, Column[] columns, int size) throws IOException {
-        Scatter.ofCut(keys, schema, BUCKETS, seed).write(columns, size, this);
+        Scatter.ofCut(keys, schema, BUCKETS, seed).write(columns, size, chunks);
+    }
+
+    @Override
+    public void add(int bucket, ByteView chunk) throws IOException {
+        chunks.add(bucket, chunk);
+    }
+
+    /** The bytes of a bucket's chunks. */
+    long bytes(int bucket) {
+        return chunks.bytes(bucket);
+    }
+
+    /** As {@link SpilledChunks#read}. */
+    void read(int bucket, SpilledChunks.Visitor visitor) throws Exception {
+        chunks.read(bucket, visitor);
+    }
+
+    @Override
+    public void close() throws IOException {
+        chunks.close();
     }
 }

@@ -13,13 +13,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Chunks in buckets, which wait in one scratch file. All are added before any is read. For one thread. */
-sealed class SpilledChunks implements Scatter.Buckets, Closeable permits Overflow {
+final class SpilledChunks implements Scatter.Buckets, Closeable {
     /** Takes chunks. The view is valid during the call. */
     interface Visitor {
         void accept(ByteView chunk) throws Exception;
     }
 
-    final BatchHost host;
+    private final BatchHost host;
     private final PagedBytes file;
     private final SegmentWriter[] writers;
     private final long[] bytes;
