@@ -14,10 +14,6 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.rondo.engine.planned.io.RunLedger;
-import io.rondo.engine.planned.io.IdClaims;
-import io.rondo.engine.planned.io.TrackedSink;
-import io.rondo.engine.planned.io.Participant;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -31,6 +27,10 @@ import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.base.leader.Handlers;
 import io.rondo.cli.copy.Copy;
+import io.rondo.engine.planned.io.IdClaims;
+import io.rondo.engine.planned.io.Participant;
+import io.rondo.engine.planned.io.RunLedger;
+import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.jobmaster.client.submit.HadoopConnector;
 import io.rondo.jobmaster.server.core.JobRecord;

@@ -229,6 +229,11 @@ final class WorkerAttempt implements AttemptHost {
     }
 
     @Override
+    public boolean overwritesViews() {
+        return false;
+    }
+
+    @Override
     public WorkerMemory.Share memory() {
         return memory;
     }

@@ -54,24 +54,20 @@ public interface AttemptHost {
     JobPlan defineAgain();
 
     /** Called once the attempt has its input, before any mapper or reducer is made. Returns when it may go on. */
-    default void awaitTurn() throws InterruptedException {}
+    void awaitTurn() throws InterruptedException;
 
     /** Sees each chunk or sorted batch of the attempt's partition of a shuffle. */
-    default Consumer<Object> watcher(Shuffle shuffle) {
-        return piece -> {};
-    }
+    Consumer<Object> watcher(Shuffle shuffle);
 
     /** Called when the operators have been made. */
-    default void running(Driver driver) {}
+    void running(Driver driver);
 
     /** Called when a step has opened that needs an instance of the user's for each lent thread. */
-    default void copiesInstances() {}
+    void copiesInstances();
 
     /** Called on any thread that has added an object to the heap which all attempts of the job share. */
-    default void madeSharedObject() {}
+    void madeSharedObject();
 
     /** Whether user code gets each view as a {@link BorrowedView}, which costs a copy. */
-    default boolean overwritesViews() {
-        return false;
-    }
+    boolean overwritesViews();
 }

@@ -98,7 +98,8 @@ final class ShuffleInputs implements AutoCloseable {
     }
 
     private LookupTable load(Shuffle shuffle, long maxBytes) throws Exception {
-        LookupTable.Builder table = new LookupTable.Builder(maxBytes, bytes -> task.pinTable(shuffle, bytes));
+        LookupTable.Builder table =
+                new LookupTable.Builder(maxBytes, bytes -> task.batchHost().pinTable(shuffle, bytes));
         List<SegmentSource> segments = allSegments(shuffle);
         table.requireRoom(segments.stream().mapToLong(SegmentSource::length).sum());
         PartitionRecords.readEncoded(segments, (key, value) -> {

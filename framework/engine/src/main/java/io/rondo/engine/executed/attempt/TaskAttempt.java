@@ -7,15 +7,14 @@ import io.rondo.base.lifecycle.HeapReserve;
 import io.rondo.base.lifecycle.TaskStreams;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.batch.BatchWriter;
-import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.executed.io.InputPosition;
+import io.rondo.engine.executed.operator.BatchHost;
 import io.rondo.engine.executed.operator.TaskHost;
 import io.rondo.engine.executed.resources.AttemptTimer.Work;
 import io.rondo.engine.executed.resources.ConnectorMemory;
 import io.rondo.engine.executed.resources.DataSettings;
-import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.shuffle.MapOutputBuilder;
 import io.rondo.engine.executed.shuffle.Partition;
 import io.rondo.engine.executed.table.Scatter;
@@ -36,7 +35,6 @@ import io.rondo.engine.recorded.graph.JoinType;
 import io.rondo.plan.format.RecordLimit;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,6 +60,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
     private final Stage stage;
     private final PlanNode head;
     private final ShuffleInputs shuffles;
+    private final AttemptBatches batchHost;
     private final AttemptContext context;
     private final RecordLimit.Use limit;
     private final Warnings.Watch warnings;
@@ -76,12 +75,6 @@ public final class TaskAttempt implements TaskHost, Closeable {
     private IdleTime idle;
     private byte[] chosen;
     private MapOutputBuilder mapOutput;
-
-    /** The records that the steps have left for shuffles, beyond those that their emitters have counted. */
-    private long offered;
-
-    /** The groups of a partition that has come as chunks. */
-    private long groups;
 
     /** What an engine does after the last record: it keeps the map output, prepares the files, and {@linkplain #conclude concludes}. */
     @FunctionalInterface
@@ -98,6 +91,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
         this.stage = task.stage();
         this.head = graph.head(stage, task.index());
         this.shuffles = new ShuffleInputs(this, graph, stage, host);
+        this.batchHost = new AttemptBatches(attempt, job, host, shuffles);
         this.context = new AttemptContext(attempt, task, job, host);
         boolean fails =
                 Settings.ofJob(SettingKey.FAIL_ON_WARNING, job.settings()).flag(SettingKey.FAIL_ON_WARNING);
@@ -233,7 +227,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
 
     /** The records that the steps have left for shuffles. */
     public long sentRecords() {
-        return records(sent) + offered;
+        return records(sent) + batchHost.offered();
     }
 
     /** The records that the steps have written to their outputs. */
@@ -270,6 +264,11 @@ public final class TaskAttempt implements TaskHost, Closeable {
 
     AttemptState attempt() {
         return attempt;
+    }
+
+    /** As {@link AttemptBatches#settings}. */
+    DataSettings settings(boolean sorts) {
+        return batchHost.settings(sorts);
     }
 
     int index() {
@@ -310,22 +309,10 @@ public final class TaskAttempt implements TaskHost, Closeable {
         counters.putAll(times());
         counters.putAll(countedBySteps);
         input.count(counters);
-        if (groups > 0) {
-            counters.put(PartitionInput.GROUPS, groups);
+        if (batchHost.groups() > 0) {
+            counters.put(PartitionInput.GROUPS, batchHost.groups());
         }
         return counters;
-    }
-
-    @Override
-    public void reserve(long bytes) {
-        host.memory().need(bytes);
-    }
-
-    /** @param sorts whether to take the least memory of a sort now, before segments take all that there is */
-    DataSettings settings(boolean sorts) {
-        long least = job.memory().equalShare() / 4;
-        host.memory().need(sorts ? least : 0);
-        return new DataSettings(least, job.scratch(), host.memory(), attempt.timer(), attempt::checkCancelled);
     }
 
     /** An earlier attempt may have run out of memory because its calls ran at the same time. */
@@ -372,6 +359,11 @@ public final class TaskAttempt implements TaskHost, Closeable {
     }
 
     @Override
+    public BatchHost batchHost() {
+        return batchHost;
+    }
+
+    @Override
     public Scatter.Buckets send(Shuffle shuffle) {
         return mapOutput.buckets(shuffle);
     }
@@ -406,65 +398,10 @@ public final class TaskAttempt implements TaskHost, Closeable {
 
     @Override
     public LookupTable table(Shuffle shuffle) throws Exception {
-        LookupTable table =
-                shared(shuffle.id(), LookupTable.class, threads -> shuffles.table(shuffle, job.memoryAdvice()));
-        pinTable(shuffle, table.bytes());
+        LookupTable table = batchHost.shared(
+                shuffle.id(), LookupTable.class, threads -> shuffles.table(shuffle, job.memoryAdvice()));
+        batchHost.pinTable(shuffle, table.bytes());
         return table;
-    }
-
-    @Override
-    public void pinTable(Shuffle shuffle, long bytes) {
-        host.memory().pin(List.of(job.shared(), shuffle.id()), bytes, attempt::checkCancelled);
-    }
-
-    @Override
-    public <T> T shared(int number, Class<T> type, Load<T> load) throws Exception {
-        return job.shared().tables().get(number, type, load, attempt::checkCancelled);
-    }
-
-    @Override
-    public List<SegmentSource> allSegments(Shuffle shuffle) throws Exception {
-        return shuffles.allSegments(shuffle);
-    }
-
-    @Override
-    public DataSettings sortSettings() {
-        return settings(true);
-    }
-
-    @Override
-    public Cursor cursor() {
-        return attempt.position().cursor();
-    }
-
-    @Override
-    public void progress() {
-        attempt.checkCancelled();
-    }
-
-    @Override
-    public void failed() {
-        attempt.position().keepCursor();
-    }
-
-    @Override
-    public Throwable unwritable(Object key, Object value, Throwable e) {
-        return CheckedEmitter.failure(attempt, key, value, e);
-    }
-
-    @Override
-    public void spilled(long bytes) {
-        attempt.timer().spilled(bytes);
-    }
-
-    @Override
-    public void sent(long records) {
-        offered += records;
-    }
-
-    @Override
-    public void grouped(long more) {
-        groups += more;
     }
 
     @Override
@@ -478,18 +415,8 @@ public final class TaskAttempt implements TaskHost, Closeable {
     }
 
     @Override
-    public Path scratch() throws IOException {
-        return Files.createDirectories(job.scratch());
-    }
-
-    @Override
     public void count(String counter, long amount) {
         countedBySteps.merge(counter, amount, Long::sum);
-    }
-
-    @Override
-    public void failedAt(Object key) {
-        attempt.position().failedAt(key);
     }
 
     @Override

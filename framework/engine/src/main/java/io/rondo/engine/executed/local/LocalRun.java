@@ -22,8 +22,10 @@ import io.rondo.engine.executed.operator.Unchecked;
 import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.shuffle.MapOutputBuilder;
+import io.rondo.engine.executed.task.Driver;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.job.JobPlanner;
+import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.planned.physical.TaskNames;
@@ -46,6 +48,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 
@@ -298,6 +301,24 @@ final class LocalRun implements AutoCloseable {
         public JobPlan defineAgain() {
             return define();
         }
+
+        /** Attempts run one after the other. */
+        @Override
+        public void awaitTurn() {}
+
+        @Override
+        public Consumer<Object> watcher(Shuffle shuffle) {
+            return piece -> {};
+        }
+
+        @Override
+        public void running(Driver driver) {}
+
+        @Override
+        public void copiesInstances() {}
+
+        @Override
+        public void madeSharedObject() {}
 
         @Override
         public boolean overwritesViews() {

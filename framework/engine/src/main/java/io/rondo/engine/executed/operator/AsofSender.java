@@ -40,7 +40,7 @@ final class AsofSender implements BatchOperator {
                 == context.step().id();
         Form.Rank time = left ? form.leftTime() : form.rightTime();
         this.keepsAll = left && form.outer();
-        this.host = context.host();
+        this.host = context.batchHost();
         this.in = context.input();
         this.times = Shape.of(time.type());
         this.flat = FlatRows.of(context.shuffle(), context.plan());

@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The part of a {@link TaskHost} that tables, and the steps that work on batches, need. All methods are called on the task's thread. */
+/**
+ * What tables, and the steps that work on batches, get from their attempt: memory, scratch files and the cursor. All methods are
+ * called on the task's thread. None has a default, so that no host can forget to count memory.
+ */
 public interface BatchHost {
 
     /** Makes a table that attempts share. */
@@ -21,33 +24,31 @@ public interface BatchHost {
     Cursor cursor();
 
     /** Keeps the cursor's position for the report of a failure, which a mapper may catch and go on. */
-    default void failed() {}
+    void failed();
 
     /** Names the key at which a step has failed, for the message. The task's input may be some records further. */
-    default void failedAt(Object key) {}
+    void failedAt(Object key);
 
     /** The failure to report for a record that could not be encoded. */
-    default Throwable unwritable(Object key, Object value, Throwable e) {
-        return e;
-    }
+    Throwable unwritable(Object key, Object value, Throwable e);
 
     /** Throws if the attempt was cancelled. */
-    default void progress() {}
+    void progress();
 
     /** An existing directory for temporary files. */
     Path scratch() throws IOException;
 
     /** Counts a temporary file that was written because a table was full. */
-    default void spilled(long bytes) {}
+    void spilled(long bytes);
 
     /** Takes memory until the attempt ends. */
-    default void reserve(long bytes) {}
+    void reserve(long bytes);
 
     /** Takes the least memory of one more sort until the attempt ends, and returns what that sort may use. */
     DataSettings sortSettings();
 
     /** Charges the table of a shuffle, which attempts share, before it is loaded and again when its size is known. */
-    default void pinTable(Shuffle shuffle, long bytes) {}
+    void pinTable(Shuffle shuffle, long bytes);
 
     /** The segments of all partitions of a shuffle, in an order that is the same for each attempt. */
     List<SegmentSource> allSegments(Shuffle shuffle) throws Exception;
@@ -56,8 +57,8 @@ public interface BatchHost {
     <T> T shared(int operator, Class<T> type, Load<T> load) throws Exception;
 
     /** Counts records that the steps have left for a shuffle, and that have passed no guarded emitter. */
-    default void sent(long records) {}
+    void sent(long records);
 
     /** Counts groups that a table has found in chunks. */
-    default void grouped(long groups) {}
+    void grouped(long groups);
 }

@@ -33,8 +33,8 @@ final class BuildSide {
     static JoinTable load(OperatorContext context, JoinType type, ParallelWork work) throws Exception {
         Layout layout = context.table();
         Shuffle shuffle = context.shuffle();
-        List<SegmentSource> segments = context.host().allSegments(shuffle);
-        context.host()
+        List<SegmentSource> segments = context.batchHost().allSegments(shuffle);
+        context.batchHost()
                 .pinTable(
                         shuffle,
                         EXPANSION
@@ -42,8 +42,8 @@ final class BuildSide {
                                         .mapToLong(SegmentSource::length)
                                         .sum());
         ColumnBuffer rows = shuffle.inChunks()
-                ? ofChunks(layout, segments, context.host(), work)
-                : ofRecords(layout, segments, shuffle.format(context.plan()), context.host());
+                ? ofChunks(layout, segments, context.batchHost(), work)
+                : ofRecords(layout, segments, shuffle.format(context.plan()), context.batchHost());
         return new JoinTable(layout.keys(), layout.values(), rows, type.filters(), work);
     }
 

@@ -42,7 +42,7 @@ final class FoldOperators {
                 * context.buffers().foldBuffer()
                 / ((context.task().stage().sends().size() + 1) / 2);
         Shuffle shuffle = context.node().shuffle() == PlanNode.NONE ? null : context.shuffle();
-        return new FoldSender(fold, maxBytes, context.host(), shuffle, context.objects());
+        return new FoldSender(fold, maxBytes, context.batchHost(), shuffle, context.objects());
     }
 
     static Operator finalFold(OperatorContext context) {
@@ -50,7 +50,7 @@ final class FoldOperators {
                 fold(context),
                 ChunkReceiver.tableBytes(context),
                 context.plan().binding().spills(),
-                context.host(),
+                context.batchHost(),
                 context.batches());
     }
 

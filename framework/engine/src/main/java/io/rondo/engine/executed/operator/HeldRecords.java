@@ -21,7 +21,7 @@ final class HeldRecords {
         Layout layout = context.input();
         Shuffle shuffle = context.shuffle();
         int partition = context.ownPartition(shuffle.partitions());
-        BatchHost host = context.host();
+        BatchHost host = context.batchHost();
         Emitter<Object, Object> out = context.objects();
         Chunks chunks = new Chunks(Schema.of(layout));
         return batch -> {

@@ -32,7 +32,7 @@ final class JoinOperators {
                 context.input(),
                 onlyKeys,
                 keyFilter(context),
-                context.host(),
+                context.batchHost(),
                 context.shuffle(),
                 consumers.get(0).input());
         if (consumers.size() > 1) {
@@ -48,7 +48,7 @@ final class JoinOperators {
             return Optional.empty();
         }
         context.host().count(CounterNames.KEY_FILTERS, 1);
-        BatchHost host = context.host();
+        BatchHost host = context.batchHost();
         return Optional.of(host.shared(context.node().id(), KeyFilter.class, threads -> {
             KeyFilter.Builder keys = new KeyFilter.Builder(context.table().keys());
             BuildSide.readChunks(
@@ -62,28 +62,29 @@ final class JoinOperators {
                 join(context),
                 layout(context),
                 ChunkReceiver.tableBytes(context),
-                context.host(),
+                context.batchHost(),
                 context.host().partition(context.shuffle()),
                 context.batches());
     }
 
     static Operator broadcastJoin(OperatorContext context) throws Exception {
-        JoinProbe probe = new JoinProbe(join(context), layout(context), context.host(), context.batches());
+        JoinProbe probe = new JoinProbe(join(context), layout(context), context.batchHost(), context.batches());
         probe.use(sharedTable(context), join(context).type());
         return probe;
     }
 
     static Operator broadcastJoinToObjects(OperatorContext context) throws Exception {
-        return new ObjectProbe(join(context), layout(context), sharedTable(context), context.host(), context.objects());
+        return new ObjectProbe(
+                join(context), layout(context), sharedTable(context), context.batchHost(), context.objects());
     }
 
     private static JoinTable sharedTable(OperatorContext context) throws Exception {
-        JoinTable table = context.host()
+        JoinTable table = context.batchHost()
                 .shared(
                         context.node().id(),
                         JoinTable.class,
                         threads -> BuildSide.load(context, join(context).type(), threads));
-        context.host().pinTable(context.shuffle(), table.bytes());
+        context.batchHost().pinTable(context.shuffle(), table.bytes());
         return table;
     }
 

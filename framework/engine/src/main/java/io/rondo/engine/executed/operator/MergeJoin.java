@@ -47,8 +47,9 @@ final class MergeJoin extends ObjectOperator {
         this.right = right;
         this.host = host;
         this.out = out;
-        this.leftValues = new ValueBuffer(join.left().values(), host.scratch());
-        this.rightValues = new ValueBuffer(join.right().values(), host.scratch());
+        this.leftValues = new ValueBuffer(join.left().values(), host.batchHost().scratch());
+        this.rightValues =
+                new ValueBuffer(join.right().values(), host.batchHost().scratch());
         this.hasRight = right.nextGroup();
     }
 
@@ -114,7 +115,7 @@ final class MergeJoin extends ObjectOperator {
         try {
             out.emit(key, function.apply(left, match));
         } catch (Exception | Error e) {
-            host.failedAt(key);
+            host.batchHost().failedAt(key);
             throw e;
         }
     }

@@ -117,8 +117,12 @@ public final class OperatorContext implements Closeable {
         return task.host();
     }
 
+    BatchHost batchHost() {
+        return host().batchHost();
+    }
+
     Cursor cursor() {
-        return host().cursor();
+        return batchHost().cursor();
     }
 
     NarrowSteps loops() {

@@ -57,7 +57,7 @@ public final class Operators {
             case HOLD -> hold(context);
             case RELEASE -> new MapperOperator(context, Pair::unpack, Action.Code.CHANGES_KEYS);
             case HOLD_COLUMNS -> HeldRecords.sender(context);
-            case RELEASE_COLUMNS -> HeldRecords.receiver(context.output(), context.host(), context.batches());
+            case RELEASE_COLUMNS -> HeldRecords.receiver(context.output(), context.batchHost(), context.batches());
 
             case MEASURE ->
                 new BuildSide.Size(context.input(), context.buffers().broadcastLimit(), context.objects());

@@ -97,17 +97,17 @@ final class ParallelPipeline implements Morsels.Pipeline {
 
     @Override
     public void reserve(long bytes) {
-        host.reserve(bytes);
+        host.batchHost().reserve(bytes);
     }
 
     @Override
     public void progress() {
-        host.progress();
+        host.batchHost().progress();
     }
 
     @Override
     public void failed() {
-        host.failed();
+        host.batchHost().failed();
     }
 
     /** Passes on the last results, and cleans up the instances of the lent threads. */

@@ -70,7 +70,7 @@ public final class ScratchValues implements Closeable {
     /** Lets the aggregates of a task spill, until the result is closed. */
     public static ScratchValues bindTo(OperatorContext.Task task) {
         return new ScratchValues(
-                task.host(),
+                task.host().batchHost(),
                 (long) GROUP * task.graph().physical().buffers().foldBuffer(),
                 task.graph().plan().binding().spills());
     }

@@ -51,7 +51,7 @@ final class Senders {
                 flat,
                 allowed(context),
                 (partition, chunk) -> out.emit(first + partition, chunk));
-        task.host().reserve(sender.memory());
+        task.host().batchHost().reserve(sender.memory());
         return sender;
     }
 
@@ -61,7 +61,7 @@ final class Senders {
             return new SinkOperator(context.host().guard(context.shuffle(), sender), sender::flush);
         }
         GroupingSender<Object, Object> grouping =
-                sender.grouping(Math.min(MAX_BLOCK_BYTES, 2 * allowed(context)), context.host()::reserve);
+                sender.grouping(Math.min(MAX_BLOCK_BYTES, 2 * allowed(context)), context.batchHost()::reserve);
 
         return new SinkOperator(context.host().guard(context.shuffle(), grouping), grouping::finish) {
             @Override
@@ -90,7 +90,7 @@ final class Senders {
         FlatRows flat = FlatRows.of(context.shuffle(), context.plan());
         RowSender<Object, Object> sender = sender(context, flat);
         SortKeys keys = SortKeys.create(context);
-        BatchHost host = context.host();
+        BatchHost host = context.batchHost();
         Column[] others =
                 new Column[flat.layout().keys().width() + flat.layout().values().width()];
         // Rows may share one large object, whose bytes each of them then gets.
@@ -127,7 +127,7 @@ final class Senders {
         RowSender<Object, Object> sender = sender(context, flat);
         Chunks chunks = new Chunks(flat.schema());
         Column[] columns = new Column[flat.width()];
-        return new ChunkReceiver(context.host()) {
+        return new ChunkReceiver(context.batchHost()) {
             @Override
             void add(ByteView chunk) {
                 int count = chunks.view(chunk, columns);

@@ -13,9 +13,14 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** What an engine gives the operators of one attempt. Its methods are for the task's thread, unless they say otherwise. */
-public interface TaskHost extends BatchHost {
+/**
+ * What an engine gives the operators of one attempt. Its methods are for the task's thread, unless they say otherwise. None has a
+ * default: each host states what it does.
+ */
+public interface TaskHost {
     TaskContext context();
+
+    BatchHost batchHost();
 
     /** Takes the task's chunks for a shuffle. */
     Scatter.Buckets send(Shuffle shuffle);
@@ -24,9 +29,7 @@ public interface TaskHost extends BatchHost {
     Emitter<Object, Object> guard(Shuffle shuffle, Emitter<Object, Object> encoding);
 
     /** Whether the task's records are views of their bytes, which its plan allows and does not demand. */
-    default boolean passesViews() {
-        return false;
-    }
+    boolean passesViews();
 
     /** Such an emitter for an output, in which the task leaves a file even if it emits nothing. */
     Emitter<Object, Object> write(int output) throws Exception;
@@ -35,9 +38,7 @@ public interface TaskHost extends BatchHost {
      * Takes batches for an output whose emitter has been asked for, into the same file. Empty if the output takes only
      * single records.
      */
-    default Optional<BatchWriter> batches(int output) {
-        return Optional.empty();
-    }
+    Optional<BatchWriter> batches(int output);
 
     /** The task's partition of a shuffle. The host closes it. */
     Partition partition(Shuffle shuffle) throws Exception;
@@ -52,39 +53,29 @@ public interface TaskHost extends BatchHost {
     byte[] choice(Stage planning);
 
     /** The local copies of the files that were given with {@code --files}, by name. */
-    default Map<String, Path> files() {
-        return Map.of();
-    }
+    Map<String, Path> files();
 
     /** Whether stateless steps may run on lent cores. */
-    default boolean lendsSteps() {
-        return false;
-    }
+    boolean lendsSteps();
 
     /** Says that each lent thread gets an instance of the user's, whose size nobody knows. */
-    default void copiesInstances() {}
+    void copiesInstances();
 
     /** Defines the program once more, for the lent thread that calls this. */
-    default JobPlan defineAgain() {
-        throw new UnsupportedOperationException("this host lends no steps");
-    }
+    JobPlan defineAgain();
 
     /** Gives the lent thread that calls this the job's storages and limits. */
-    default void prepareLentThread() {}
+    void prepareLentThread();
 
     /** The records that mappers and reducers have written to named outputs. */
-    default long namedRecords() {
-        return 0;
-    }
+    long namedRecords();
 
     /** Throws for a record that comes after its step's {@code cleanup}, and sees to it that the job says so. For any thread. */
-    default void refuseLateRecord() {
-        throw new IllegalStateException("A record was emitted after cleanup.");
-    }
+    void refuseLateRecord();
 
     /** Called after user code, which may have left its thread interrupted. */
-    default void dropForeignInterrupt() {}
+    void dropForeignInterrupt();
 
     /** Adds to one of the engine's counters. */
-    default void count(String counter, long amount) {}
+    void count(String counter, long amount);
 }

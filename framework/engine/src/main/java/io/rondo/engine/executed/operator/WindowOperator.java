@@ -72,7 +72,7 @@ final class WindowOperator extends ObjectOperator {
         this.spills = context.plan().binding().spills();
         this.arriving = new SortedRows(context);
         this.framed = new SortedRows(context);
-        this.awaitingTotals = new HeldBatches(arriving.flat(), context.host());
+        this.awaitingTotals = new HeldBatches(arriving.flat(), context.batchHost());
         this.results = new WindowResults(context);
         Shape all = arriving.flat().layout().values();
         this.split = form.split()

@@ -2,26 +2,32 @@ package io.rondo.engine.executed.sampling;
 
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
+import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.codec.Codec;
-import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.shuffle.KeySample;
 import io.rondo.engine.data.shuffle.LookupTable;
+import io.rondo.engine.executed.operator.BatchHost;
 import io.rondo.engine.executed.operator.StrictEmitter;
 import io.rondo.engine.executed.operator.TaskHost;
-import io.rondo.engine.executed.resources.DataSettings;
-import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.shuffle.Partition;
 import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.recorded.graph.JobPlan;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
- * Collects the keys that steps send for a sample. These steps follow the inputs directly, so they need nothing else.
+ * Collects the keys that steps send for a sample. These steps follow the inputs directly, so they need nothing else. They
+ * run on one thread, and count nothing.
  */
 record SamplingHost(JobPlan plan, TaskContext context, KeySample sample) implements TaskHost {
+    @Override
+    public BatchHost batchHost() {
+        return new SamplingBatches();
+    }
+
     @Override
     public Scatter.Buckets send(Shuffle shuffle) {
         throw notSampled();
@@ -55,36 +61,58 @@ record SamplingHost(JobPlan plan, TaskContext context, KeySample sample) impleme
     }
 
     @Override
-    public Path scratch() {
-        throw notSampled();
-    }
-
-    @Override
-    public Cursor cursor() {
-        throw notSampled();
-    }
-
-    @Override
-    public DataSettings sortSettings() {
-        throw notSampled();
-    }
-
-    @Override
-    public List<SegmentSource> allSegments(Shuffle shuffle) {
-        throw notSampled();
-    }
-
-    @Override
-    public <T> T shared(int operator, Class<T> type, Load<T> load) {
-        throw notSampled();
-    }
-
-    @Override
     public void chose(byte[] choice) {
         throw notSampled();
     }
 
-    private static IllegalStateException notSampled() {
+    @Override
+    public boolean passesViews() {
+        return false;
+    }
+
+    @Override
+    public Optional<BatchWriter> batches(int output) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Map<String, Path> files() {
+        return Map.of();
+    }
+
+    @Override
+    public boolean lendsSteps() {
+        return false;
+    }
+
+    @Override
+    public void copiesInstances() {}
+
+    @Override
+    public JobPlan defineAgain() {
+        throw new UnsupportedOperationException("a sample lends no steps");
+    }
+
+    @Override
+    public void prepareLentThread() {}
+
+    @Override
+    public long namedRecords() {
+        return 0;
+    }
+
+    @Override
+    public void refuseLateRecord() {
+        throw new IllegalStateException("A record was emitted after cleanup.");
+    }
+
+    @Override
+    public void dropForeignInterrupt() {}
+
+    @Override
+    public void count(String counter, long amount) {}
+
+    static IllegalStateException notSampled() {
         return new IllegalStateException("only steps that map records run on a sample");
     }
 }

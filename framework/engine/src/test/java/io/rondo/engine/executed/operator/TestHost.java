@@ -31,6 +31,14 @@ final class TestHost implements BatchHost {
     public void failed() {}
 
     @Override
+    public void failedAt(Object key) {}
+
+    @Override
+    public Throwable unwritable(Object key, Object value, Throwable e) {
+        return e;
+    }
+
+    @Override
     public void progress() {}
 
     @Override
@@ -52,6 +60,9 @@ final class TestHost implements BatchHost {
     }
 
     @Override
+    public void pinTable(Shuffle shuffle, long bytes) {}
+
+    @Override
     public List<SegmentSource> allSegments(Shuffle shuffle) {
         throw new UnsupportedOperationException();
     }
@@ -60,6 +71,9 @@ final class TestHost implements BatchHost {
     public <T> T shared(int operator, Class<T> type, Load<T> load) {
         throw new UnsupportedOperationException();
     }
+
+    @Override
+    public void sent(long records) {}
 
     @Override
     public void grouped(long more) {

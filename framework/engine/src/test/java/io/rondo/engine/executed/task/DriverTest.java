@@ -62,7 +62,7 @@ class DriverTest {
     private <T> T host(Class<T> type) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> switch (method.getName()) {
-                    case "context" -> host(method.getReturnType());
+                    case "context", "batchHost" -> host(method.getReturnType());
                     case "cursor" -> position.cursor();
                     case "write" -> (Emitter<Object, Object>) (key, value) -> events.add(value.toString());
                     default -> null;
