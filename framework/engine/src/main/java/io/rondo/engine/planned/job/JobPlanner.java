@@ -85,18 +85,21 @@ public final class JobPlanner {
         given.putAll(work.settings());
         JobRequest request = defined.request().withSettings(given);
         JobPlan plan = defined.plan();
+
         StatefulSteps stateful = new StatefulSteps(plan);
         InputSplitter splitter = splitter(request);
         List<InputSplit> splits = splitter.split(plan, work.inputs(), stateful::fixesSplitsOf);
+
         PlanEffects effects = stateful.effects();
         checkFiles(request.files());
         LostOrders.warn(plan);
         ClockReads.warn(request.program().program().getClass());
+        CopiedConstants.refuse(plan, effects);
+
         List<List<InputSplit>> byInput = new ArrayList<>();
         plan.inputs().forEach(input -> byInput.add(new ArrayList<>()));
         splits.forEach(split -> byInput.get(split.input()).add(split));
         List<List<InputSplit>> ofTasks = byInput;
-        CopiedConstants.refuse(plan, effects);
         List<ObjectStep> objectSteps = ObjectSteps.of(plan, effects);
         FewerTasks.readAlone(plan, objectSteps, byInput);
         JobSizes sizes = sizes(stateful, byInput, objectSteps, request);
@@ -109,11 +112,13 @@ public final class JobPlanner {
             sizes = fewer.partitions(sizes(stateful, ofTasks, objectSteps, request));
         }
         sizes = withRanges(plan, effects, ofTasks, sizes, request);
+
         StageGraph graph = cut(plan, sizes);
         int slots = Math.min(splitter.slots(), request.reducers().busySlots());
         ofTasks = new MoreTasks(graph, stateful, objectSteps).splits(ofTasks, slots, splitter::isPlain);
         List<Integer> tasks = ofTasks.stream().map(List::size).toList();
         graph = Pipelines.addTo(tasks.equals(sizes.splits()) ? graph : cut(plan, sizes.withSplits(tasks)), stateful);
+
         PlannedJob job = new PlannedJob(
                 graph,
                 inOrder(graph, ofTasks),

@@ -183,8 +183,8 @@ final class OutputChecks {
      * @param files those that the job reads, by their input
      */
     void requireApartFromInputs(List<PlannedOutput> outputs, Map<Integer, List<Found>> files) {
-        files.forEach((input, read) -> OutputLocations.requireNoInputReplaced(
-                outputs, read, uris(plan.inputs().get(input)), this::hasSuccess));
+        OutputLocations.requireNoInputReplaced(
+                outputs, files, input -> uris(plan.inputs().get(input)), this::hasSuccess);
         OutputLocations.requireOtherThanInputs(
                 outputs.stream()
                         .filter(output -> written && !output.isSink() && !output.mayExist())

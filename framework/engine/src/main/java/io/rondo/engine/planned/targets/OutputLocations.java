@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
@@ -181,23 +182,30 @@ public final class OutputLocations {
      * Throws if a job reads files of its output without asking for them. An input that merely contains the output would
      * read the results of the last run. And an output that merely contains an input may be a mistyped path.
      *
-     * @param files those that the job reads of one input
-     * @param paths the URIs that this input names
+     * @param files those that the job reads, by the number of their input
+     * @param paths the URIs that an input names, by its number
      * @param writtenByJob tells whether an output is the result of an earlier job
      */
     static void requireNoInputReplaced(
-            List<PlannedOutput> outputs, List<Found> files, List<String> paths, Predicate<PlannedOutput> writtenByJob) {
+            List<PlannedOutput> outputs,
+            Map<Integer, List<Found>> files,
+            IntFunction<List<String>> paths,
+            Predicate<PlannedOutput> writtenByJob) {
         Function<String, Optional<PlannedOutput>> around = around(outputs);
-        Set<PlannedOutput> checked = new HashSet<>();
-        for (Found found : files) {
-            String uri = found.file().uri();
-            PlannedOutput output = around.apply(uri).orElse(null);
-            if (output != null && checked.add(output) && !isNamed(output, paths, writtenByJob)) {
-                throw RondoException.user(
-                        "output-is-input",
-                        "The output " + output.place() + " holds the input " + uri
-                                + ". Choose another output, or an input that leaves it out. If the job is meant to"
-                                + " read its output, name that directory itself as an input.");
+        for (Map.Entry<Integer, List<Found>> input : files.entrySet()) {
+            Set<PlannedOutput> checked = new HashSet<>();
+            for (Found found : input.getValue()) {
+                String uri = found.file().uri();
+                PlannedOutput output = around.apply(uri).orElse(null);
+                if (output != null
+                        && checked.add(output)
+                        && !isNamed(output, paths.apply(input.getKey()), writtenByJob)) {
+                    throw RondoException.user(
+                            "output-is-input",
+                            "The output " + output.place() + " holds the input " + uri
+                                    + ". Choose another output, or an input that leaves it out. If the job is meant to"
+                                    + " read its output, name that directory itself as an input.");
+                }
             }
         }
     }

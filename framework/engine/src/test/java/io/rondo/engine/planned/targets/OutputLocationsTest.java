@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,7 +74,7 @@ class OutputLocationsTest {
 
     @Test
     void anInputThatMerelyContainsTheOutputCannotBeReplaced() {
-        List<Found> files = List.of(reading("rondo:/in/a/part-0"));
+        Map<Integer, List<Found>> files = Map.of(0, List.of(reading("rondo:/in/a/part-0")), 1, List.of());
         for (String output : List.of("rondo:/in", "rondo:/in/a", "rondo:/in/a/part-0")) {
             List<PlannedOutput> replacing = List.of(PlannedOutput.directory("main", output, SaveMode.OVERWRITE));
             assertEquals(
@@ -81,13 +82,13 @@ class OutputLocationsTest {
                     assertThrows(
                                     RondoException.class,
                                     () -> OutputLocations.requireNoInputReplaced(
-                                            replacing, files, List.of("rondo:/"), any -> true))
+                                            replacing, files, input -> List.of("rondo:/"), any -> true))
                             .code());
         }
         OutputLocations.requireNoInputReplaced(
                 List.of(PlannedOutput.directory("main", "rondo:/in/b", SaveMode.OVERWRITE)),
                 files,
-                List.of("rondo:/"),
+                input -> List.of("rondo:/"),
                 any -> true);
     }
 
@@ -116,8 +117,8 @@ class OutputLocationsTest {
     void aJobReadsItsOutputOnlyIfItNamesIt(String input, SaveMode mode, boolean writtenByJob, boolean allowed) {
         Executable check = () -> OutputLocations.requireNoInputReplaced(
                 List.of(PlannedOutput.directory("main", "rondo:/out", mode)),
-                List.of(reading("rondo:/out/raw/part-0")),
-                List.of(input),
+                Map.of(0, List.of(reading("rondo:/out/raw/part-0"))),
+                number -> List.of(input),
                 output -> writtenByJob);
         if (allowed) {
             assertDoesNotThrow(check);
