@@ -16,6 +16,7 @@ import io.rondo.engine.planned.job.StatefulSteps;
 import io.rondo.engine.planned.job.Workload;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.planned.targets.News;
+import io.rondo.engine.planned.targets.NothingNew;
 import io.rondo.engine.planned.targets.SubmissionListener;
 import io.rondo.engine.planned.targets.Targets;
 import io.rondo.engine.recorded.InputSplit;
