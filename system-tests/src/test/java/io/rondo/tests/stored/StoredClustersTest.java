@@ -25,8 +25,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,7 +58,7 @@ class StoredClustersTest {
 
     @ParameterizedTest
     @EnumSource
-    void allIsThereAndTheDecidedJobIsPublished(Format format) throws IOException {
+    void allIsThereAndOnlyTheDecidedJobOfAnOlderReleaseIsPublished(Format format) throws IOException {
         Path place = fixture.unpack(format, "store");
         assertFalse(Files.exists(place.resolve("decided")));
         try (MiniCluster cluster = start(place)) {
@@ -64,15 +66,28 @@ class StoredClustersTest {
             assertEquals(format == Format.NO_LEVEL ? level.newest() : format.ordinal(), level.finalised());
             assertWhole(cluster);
             assertPublished(cluster, place);
+            if (format != Format.LEVEL_8) {
+                assertMustBeSubmittedAgain(cluster);
+            }
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void theUndecidedJobIsKnown(Format format) throws IOException {
-        try (MiniCluster cluster = start(fixture.unpack(format, "store"))) {
-            assertEquals("alice", cluster.protocols().jobs().status(UNDECIDED).user());
+    @Test
+    void theUndecidedJobOfTheLastReleaseStartsAgain() throws IOException {
+        try (MiniCluster cluster = start(fixture.unpack(Format.LEVEL_8, "store"))) {
+            JobStatus job = cluster.protocols().jobs().await(UNDECIDED, progress -> {});
+            assertEquals(JobState.SUCCEEDED, job.state(), job::toString);
+            assertTrue(job.note().contains("started again"), job::note);
+            assertEquals(List.of("early\t200000", "held\t1"), storedRows(cluster.store(), "/undecided"));
         }
+    }
+
+    private static void assertMustBeSubmittedAgain(MiniCluster cluster) {
+        JobStatus job = cluster.protocols().jobs().await(UNDECIDED, progress -> {});
+        assertEquals(List.of(JobState.FAILED, "alice"), List.of(job.state(), job.user()));
+        assertTrue(job.failure().message().contains("Submit it again"), job::toString);
+        assertEquals(Optional.empty(), cluster.store().status("/undecided"));
+        cluster.run(WordCount.class, 1, false, "rondo:/slow", "rondo:/undecided");
     }
 
     @ParameterizedTest
