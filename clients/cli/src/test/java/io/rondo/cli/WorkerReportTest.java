@@ -12,9 +12,9 @@ class WorkerReportTest {
     @Test
     void theAddressIsTheLastColumn() {
         WorkerInfo worker =
-                new WorkerInfo("w", "b", "b:7003", 2, 0, 0, 0, 0, WorkerState.DRAINED, false, null, "0.5.0", 6, null);
+                new WorkerInfo("w", "b", "b:7003", 2, 0, 0, 0, 0, WorkerState.DRAINED, false, null, "0.7.0", 8, null);
         assertEquals(
-                "w drained 2 0 0 0 the-worker 6 0.5.0 b:7003",
+                "w drained 2 0 0 0 the-worker 8 0.7.0 b:7003",
                 WorkerReport.list(List.of(worker)).lines().toList().get(1).replaceAll(" +", " "));
     }
 }

@@ -41,6 +41,9 @@ public enum Promise {
     /** Begins the line of a method that users' classes must implement. */
     static final String ABSTRACT = "abstract ";
 
+    /** Ends the heading of a type that was never stored itself, and that no supported peer sends. */
+    private static final String RETIRED = " (retired)";
+
     private final String text;
 
     Promise(String text) {
@@ -58,7 +61,7 @@ public enum Promise {
         for (String heading : released.headings()) {
             if (present.has(heading)) {
                 breaks(heading, released.lines(heading), present).forEach(each -> breaks.add(heading + ": " + each));
-            } else {
+            } else if (!heading.endsWith(RETIRED)) {
                 breaks.add(heading + ": gone or changed");
             }
         }

@@ -102,10 +102,6 @@ public sealed interface NamespaceReply
             Long lostChunks,
             List<String> dissenters)
             implements NamespaceReply {
-        public Ring {
-            replication =
-                    replication == 0 && table != null ? table.replicas() : replication; // earlier versions send none
-        }
 
         public Ring(
                 String cluster,
@@ -114,7 +110,7 @@ public sealed interface NamespaceReply
                 Optional<SlotMoves> lastMoves,
                 int skipped,
                 String lostJournal) {
-            this(cluster, table, nodes, lastMoves, skipped, lostJournal, 0, null);
+            this(cluster, table, nodes, lastMoves, skipped, lostJournal, table.replicas(), null);
         }
 
         public Ring(

@@ -63,7 +63,7 @@ final class StoreEffects {
 
         try (InputStream file = new BufferedInputStream(
                 new StoreStream(store.open(job.submission().jobFile())), PIECE)) {
-            Wire.of(JobFile.Head.class)
+            Wire.of(JobFile.Splits.class)
                     .decodeInPieces(file, PIECE, MAX_SPLIT_BYTES, piece -> hosts.add(piece.splits()));
         } catch (IOException e) {
             throw new RondoException(

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * id.TABLE.emptied.MILLIS                               by a job that finds none of the rows of the commits until then
  * </pre>
  *
- * ID, JOB and TABLE are digests. 0.6.0 writes and reads only the tables of a claim, and the keys of its end. A dead job's claim is
+ * ID, JOB and TABLE are digests. A claim of 0.6.0 has only its tables, and its end has no value. A dead job's claim is
  * settled by whoever finishes or undoes that job.
  */
 public final class IdClaims {
@@ -170,19 +170,17 @@ public final class IdClaims {
     /**
      * Throws USER {@code output-reserved} if another job has one of the tables under this id.
      *
-     * @param input its digest; absent for the job of an earlier client, whose claim all workers must write alike
+     * @param input its digest
      * @param passed the time of the last commit in spite of which the job was planned, or 0
      */
-    void claim(String id, String job, Optional<String> input, long passed) throws IOException {
+    void claim(String id, String job, String input, long passed) throws IOException {
         ledger.put(
                 ofJob(id, job) + CLAIM,
                 spellings().stream()
-                                .flatMap(name -> name.written().stream().limit(input.isPresent() ? Long.MAX_VALUE : 1))
+                                .flatMap(name -> name.written().stream())
                                 .map(RunLedger::digest)
                                 .collect(Collectors.joining(" "))
-                        + input.map(digest ->
-                                        "\ninput=" + digest + " id=" + URLEncoder.encode(id, StandardCharsets.UTF_8))
-                                .orElse(""));
+                        + "\ninput=" + input + " id=" + URLEncoder.encode(id, StandardCharsets.UTF_8));
         for (Claim other : read(ofId(id))) {
             if (other.job().equals(ofJob(id, job)) || other.committed().orElse(Long.MAX_VALUE) <= passed) {
                 continue;

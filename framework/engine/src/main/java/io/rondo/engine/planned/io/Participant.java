@@ -222,7 +222,7 @@ public final class Participant {
                 claims -> claims.claim(
                         runId,
                         job,
-                        Optional.ofNullable(fixed.get(JobPlan.LOAD_INPUT)),
+                        fixed.getOrDefault(JobPlan.LOAD_INPUT, ""),
                         Long.parseLong(fixed.getOrDefault(JobPlan.LOAD_AFTER + outputs.get(0), "0"))));
     }
 

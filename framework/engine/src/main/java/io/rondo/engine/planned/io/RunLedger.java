@@ -36,7 +36,7 @@ public interface RunLedger {
      * The names of a table in claims.
      *
      * @param full the one name that all spellings share
-     * @param written those that a new claim gets; 0.6.0 writes only the first
+     * @param written those that a new claim gets; a claim of 0.6.0 has only the first
      * @param certain those that mean only this table, and that new claims have
      * @param likely those that are taken for it in a claim of 0.6.0
      */

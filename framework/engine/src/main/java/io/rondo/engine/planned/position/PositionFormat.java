@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * crc32c          CHECKSUM                  of all lines before
  * </pre>
  *
- * Releases up to 0.4.0 skip targets and columns, since these are further fields and no lines of their own.
+ * The positions of 0.4.0 and earlier have no targets and no columns.
  */
 public final class PositionFormat {
     /** This many bytes hold the version and the id. */

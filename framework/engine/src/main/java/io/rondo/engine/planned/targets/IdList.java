@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * one more output of a job, so it changes with the job's decision, and its reservation keeps a second run out.
  *
  * <p>Each id is a source, with its time as the text. It is also a target, whose state has a word {@code
- * TRACE:SUBMISSION:INPUT} for each commit. 0.6.0 skips the targets, and drops them when it writes.
+ * TRACE:SUBMISSION:INPUT} for each commit. A list of 0.6.0 has no targets.
  */
 public record IdList(Storage storage, String directory, Position ids, boolean reserved) {
     private static final Pattern TAGGED = Pattern.compile("-\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");

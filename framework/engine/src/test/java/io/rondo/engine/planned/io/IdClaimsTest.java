@@ -73,7 +73,7 @@ class IdClaimsTest {
     }
 
     private void claim(String id, String job) throws IOException {
-        claims.claim(id, job, Optional.of("f00d"), 0);
+        claims.claim(id, job, "f00d", 0);
     }
 
     private void end(String id, String job, boolean committed, Instant time) throws IOException {
@@ -104,9 +104,9 @@ class IdClaimsTest {
     void ofTwoRunsThatLoadAnIdAgainOnlyOneCommitsWhateverItsClockSays() throws IOException {
         commit("a", MONDAY);
         long passed = claims.find("a").latest();
-        claims.claim("a", "first", Optional.of(""), passed);
+        claims.claim("a", "first", "", passed);
         end("a", "first", true, MONDAY.minusSeconds(60));
-        assertThrows(RondoException.class, () -> claims.claim("a", "second", Optional.of(""), passed));
+        assertThrows(RondoException.class, () -> claims.claim("a", "second", "", passed));
     }
 
     @Test

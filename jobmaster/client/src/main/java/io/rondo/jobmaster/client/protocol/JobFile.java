@@ -24,7 +24,7 @@ public record JobFile(
         List<ReplacedInput> replacedInputs,
         PhysicalPlan plan) {
     /** The first field of the file, which is all that the master reads. */
-    public record Head(List<InputSplit> splits) {}
+    public record Splits(List<InputSplit> splits) {}
 
     /** That of a job without incremental or replaced inputs. */
     public JobFile(List<InputSplit> splits, PhysicalPlan plan) {

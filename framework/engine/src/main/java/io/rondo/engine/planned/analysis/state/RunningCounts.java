@@ -48,7 +48,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
  * read is no memory, nor is a cache. A field counts only if it is computed from itself, since one that is merely
  * assigned is mostly initialised late. Each object interprets one method.
  *
- * <p>{@link StateUse} cannot replace this class, because programs of 0.4.0 rely on idioms that only this class
+ * <p>{@link StateUse} cannot replace this class, because programs rely on idioms that only this class
  * recognises: a dictionary such as {@code ids.computeIfAbsent(word, w -> ids.size())}, and state that decides only an
  * exception, as in a limit on bad lines or a check of the order.
  */
