@@ -240,8 +240,6 @@ final class JobJson {
                 .with("taskUsers", worker.isolating())
                 .with("version", worker.version())
                 .with("level", worker.level())
-                .with(
-                        "taskMemoryBytes",
-                        worker.memory() == null ? 0 : worker.memory().total());
+                .with("taskMemoryBytes", worker.memory().total());
     }
 }

@@ -224,7 +224,7 @@ final class WorkerDaemon extends SimulatedDaemon {
                 () -> fetch(attempt, inputs.subList(1, inputs.size())));
     }
 
-    /** Follows the master's log with the product's reader.  */
+    /** Follows the master's log with the product's reader. */
     private void locate(AttemptId attempt, StageLocations known, BitSet missing, Runnable next) {
         if (!running.contains(attempt)) {
             return;

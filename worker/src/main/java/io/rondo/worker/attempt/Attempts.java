@@ -95,7 +95,6 @@ public final class Attempts implements AutoCloseable {
     }
 
     private Report runTask(RunningAttempt attempt, JobCode code, AttemptInHeap inHeap) throws Exception {
-
         IdleCores cores = inHeap.enter(
                 HeapGate.ofProcess().join(inHeap, code.limitOf(attempt.id().stage()), environment.memory()));
         try (cores;

@@ -170,7 +170,6 @@ public final class JobCode implements AutoCloseable {
      */
     JobPlan plan(ClassLoader classes) {
         Thread.currentThread().setContextClassLoader(classes);
-
         JobPlan plan = define(classes);
         JobPlanner.requireSame(submission.fingerprint(), plan);
         return plan;

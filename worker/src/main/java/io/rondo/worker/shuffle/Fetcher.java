@@ -205,7 +205,6 @@ public final class Fetcher implements ShuffleReader {
             for (FetchRequest.Missed missed : request.missed) {
                 MapLocation map = missed.map();
                 missing.set(map.attempt().task());
-
                 reports.accept(new Report.FetchFailed(
                         wanted.reader(), map.attempt(), missed.reason(), missed.certain(), map.worker()));
             }

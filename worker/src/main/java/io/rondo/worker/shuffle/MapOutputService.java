@@ -124,7 +124,6 @@ public final class MapOutputService implements BulkHandler, MapOutputRegistry, A
             }
             return new BulkSource.Stream(open(partition));
         }
-
         if (asked instanceof ShuffleRequest.Describe describe) {
             MapOutput output = held(describe.map(), caller);
             return new BulkSource.Memory(ByteBuffer.wrap(

@@ -137,7 +137,7 @@ public final class ClusterEngine implements Engine {
         TaskRequests asked = new TaskRequests(request.settings());
         List<TaskMemory.ProcessSize> processes = workers().stream()
                 .filter(worker -> worker.state() == ClientProtocol.WorkerState.ACTIVE)
-                .filter(worker -> worker.memory() != null && worker.memory().suffices(asked))
+                .filter(worker -> worker.memory().suffices(asked))
                 .map(worker -> worker.memory().processFor(asked, worker.slots(), false))
                 .toList();
         int slots = processes.stream().mapToInt(TaskMemory.ProcessSize::tasks).sum();

@@ -81,7 +81,7 @@ final class WorkersPage {
                 row(tag("b", worker.worker()), tag("small", worker.host())),
                 badge(worker.state()),
                 slots(worker.running(), worker.slots()),
-                Optional.ofNullable(worker.memory())
+                Optional.of(worker.memory())
                         .filter(memory -> memory.total() > 0)
                         .map(memory -> bytes(memory.total())),
                 health.map(WorkerHealth::load).map(WorkersPage::load),

@@ -137,7 +137,7 @@ public sealed interface NamespaceReply
                     .sum();
         }
 
-        /** The replicas that are yet to be mended.  */
+        /** The replicas that are yet to be mended. */
         public long damagedReplicas() {
             return nodes.stream()
                     .filter(node -> node.state() != NodeState.LOST)

@@ -6,7 +6,7 @@ import io.rondo.dfs.model.ChunkId;
 import java.util.List;
 import java.util.Set;
 
-/** The RPC methods that only storage nodes may call on each other.  */
+/** The RPC methods that only storage nodes may call on each other. */
 public final class PeerProtocol {
     private PeerProtocol() {}
 

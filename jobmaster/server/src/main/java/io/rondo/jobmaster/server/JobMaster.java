@@ -341,7 +341,6 @@ public final class JobMaster implements AutoCloseable {
 
         LeaderHost<JobCommand, JobRecord, JobEffect> now = host;
         Optional<Term> term = now == null ? Optional.empty() : now.term();
-
         return term.map(leading -> lookup.lastNumber(leading.epoch()))
                 // another master leads and this one will refuse the submission
                 .orElse(CompletableFuture.completedFuture(0L))

@@ -60,7 +60,6 @@ final class StoreEffects {
     /** Reads the job file in pieces: that of a million splits would not fit into the master's memory. */
     JobCommand readSplits(StoreJob job) {
         SplitHosts hosts = new SplitHosts(job.submission().mapTasks());
-
         try (InputStream file = new BufferedInputStream(
                 new StoreStream(store.open(job.submission().jobFile())), PIECE)) {
             Wire.of(JobFile.Splits.class)

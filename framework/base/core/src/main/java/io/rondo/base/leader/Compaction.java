@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides when a snapshot is taken, and stores it on another thread. After a failure it tries again when the tail has
- * grown, or after a pause if the tail is full. Used by the loop's thread only.
+ * grown, or after a pause if the tail is full or the core wants a snapshot. Used by the loop's thread only.
  *
  * <p>Under load there is no quiet moment, and blocking could deadlock, since storing a snapshot may need the namespace
  * leader. So the immutable state is captured by reference and written in pages while the loop serves. A snapshot is
@@ -28,6 +28,9 @@ final class Compaction {
     private final Executor background;
     private final Consumer<Runnable> loop;
     private boolean running;
+    /** Whether the core has asked for a snapshot since the last one was stored. */
+    private boolean wanted;
+
     private int dueAt;
     private long failedAt;
     /** Since the last snapshot that was stored. */
@@ -54,14 +57,14 @@ final class Compaction {
         this.failedAt = clock.nanos();
     }
 
-    /** @param wanted see {@link Core#wantsSnapshot} */
-    boolean due(boolean wanted) {
+    /** @param asked see {@link Core#wantsSnapshot} */
+    boolean due(boolean asked) {
+        wanted |= asked;
         if (running) {
             return false;
         }
-        return full(0)
-                ? clock.nanos() - failedAt >= PAUSES.nanos(failures)
-                : journal.tailLength() >= (wanted ? 1 : dueAt);
+        boolean urgent = full(0) || (wanted && journal.tailLength() > 0);
+        return urgent ? clock.nanos() - failedAt >= PAUSES.nanos(failures) : journal.tailLength() >= dueAt;
     }
 
     /** Returns true if nothing may be appended before a snapshot has succeeded. */
@@ -86,6 +89,7 @@ final class Compaction {
 
     private void succeeded() {
         running = false;
+        wanted = false;
         failures = 0;
         dueAt = limits.snapshotAfter();
     }

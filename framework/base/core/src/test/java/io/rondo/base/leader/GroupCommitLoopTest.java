@@ -468,11 +468,16 @@ class GroupCommitLoopTest {
         start();
         core.wantsSnapshot = true;
         addDurably();
+        journal.nextSnapshot().done().completeExceptionally(new IllegalStateException("the store is away"));
+        Conditions.until("another snapshot is taken", () -> {
+            clock.advance(Duration.ofSeconds(1));
+            loop.submit(new Command.Read()).join();
+            return !journal.snapshots.isEmpty();
+        });
         Snapshot snapshot = journal.nextSnapshot();
         assertEquals(1, snapshot.end());
         snapshot.done().complete(null);
-        addDurably();
-        assertEquals(1, core.captured.get());
+        Conditions.until("the snapshot replaces the tail", () -> journal.tailLength() == 0);
     }
 
     @Test

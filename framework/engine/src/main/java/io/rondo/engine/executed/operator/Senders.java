@@ -62,7 +62,6 @@ final class Senders {
         }
         GroupingSender<Object, Object> grouping =
                 sender.grouping(Math.min(MAX_BLOCK_BYTES, 2 * allowed(context)), context.batchHost()::reserve);
-
         return new SinkOperator(context.host().guard(context.shuffle(), grouping), grouping::finish) {
             @Override
             public void close() {

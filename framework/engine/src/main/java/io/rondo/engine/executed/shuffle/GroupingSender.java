@@ -60,7 +60,6 @@ public final class GroupingSender<K, V> implements Emitter<K, V> {
         this.shape = shape;
         this.flat = flat;
         this.rows = rows;
-
         this.blockBytes = blockBytes;
         this.account = account;
         this.target = target;

@@ -101,7 +101,7 @@ public enum OperatorKind {
     WINDOW(Takes.BORROWED_OBJECTS),
     /** The same one row after the other, for functions that could tell a batch from a stream. */
     WINDOW_BY_ROW(Takes.BORROWED_OBJECTS),
-    /** Scatters one side of an as-of join, under keys of the join's key, the time and the side.  */
+    /** Scatters one side of an as-of join, under keys of the join's key, the time and the side. */
     ASOF_SCATTER(Takes.COLUMNS),
     /** Matches the two sides in sorted batches. */
     ASOF_JOIN(Takes.BORROWED_OBJECTS);

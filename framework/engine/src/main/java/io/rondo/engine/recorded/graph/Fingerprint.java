@@ -39,7 +39,7 @@ final class Fingerprint {
             output.files()
                     .ifPresent(files -> text.append(' ').append(files.format().name()));
         }
-        if (!plan.runId().isEmpty()) { // so that a worker which would ignore the id refuses the job
+        if (!plan.runId().isEmpty()) {
             text.append("\nrun ").append(plan.runId());
         }
         try {

@@ -32,7 +32,7 @@ public enum JobFeature {
     @Since(5)
     SINGLE_FILES,
 
-    /** Has no effect. Clients of 0.7.0 send it with every job. */
+    /** Clients of 0.7.0 send this with every job. The master drops it, so that the job needs no finalised level. */
     @Since(6)
     STATED_LEVEL,
 

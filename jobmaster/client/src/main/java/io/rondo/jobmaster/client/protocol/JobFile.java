@@ -12,7 +12,7 @@ import java.util.List;
  * The large part of a submission.
  *
  * @param splits one for each map task, in the order of the stages
- * @param sizes null unless the plan is
+ * @param sizes only in a file that has no plan
  * @param positions what the job's first task writes, in order
  * @param replacedInputs what the first task of each stage checks
  * @param plan null in a file of 0.4.0 or earlier

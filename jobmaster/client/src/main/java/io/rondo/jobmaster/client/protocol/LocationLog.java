@@ -35,6 +35,11 @@ public record LocationLog(long id, List<Page> pages) {
      * @param entries three varints each: the distance from the previous entry's map, the attempt and the holder
      */
     public record Page(List<Holder> holders, byte[] entries) {
+        @Override
+        public String toString() {
+            return holders + " " + Arrays.toString(entries);
+        }
+
         public void read(Entries target) {
             ByteInput in = new ByteInput().reset(entries, 0, entries.length);
             int map = 0;

@@ -23,7 +23,7 @@ public record TaskStack(AttemptId attempt, String state, List<String> frames, Op
     public static TaskStack unanswered(AttemptId attempt) {
         return new TaskStack(
                 attempt,
-                "no answer: its process may be collecting garbage, or its worker is unreachable ",
+                "no answer: its process may be collecting garbage, or its worker is unreachable",
                 List.of(),
                 Optional.empty());
     }

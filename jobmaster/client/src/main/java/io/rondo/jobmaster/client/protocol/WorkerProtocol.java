@@ -119,7 +119,7 @@ public final class WorkerProtocol {
                     JobFeature.EXACT_LEVEL);
         }
 
-        /** A poll that tells nothing of the machine. */
+        /** A poll that tells nothing of the machine, and sets no limit on memory. */
         public Poll(
                 String worker,
                 String host,
@@ -146,7 +146,7 @@ public final class WorkerProtocol {
                     isolating,
                     null,
                     Release.VERSION,
-                    null);
+                    new TaskMemory(0, 1, 1, 1));
         }
     }
 

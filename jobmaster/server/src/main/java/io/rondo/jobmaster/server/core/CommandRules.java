@@ -39,7 +39,6 @@ final class CommandRules {
         } else if (command instanceof JobCommand.ListJobs list) {
             require(list.filter() != null, "the filter is missing");
         } else if (command instanceof JobCommand.LocateMaps locate) {
-
             require(locate.cursor() == null || locate.cursor().pages() >= 0, "the number of known pages is negative");
         }
     }
@@ -52,11 +51,11 @@ final class CommandRules {
         require(poll.slots() >= 0 && poll.slots() <= MAX_SLOTS, poll.slots() + " is not a valid number of slots");
         TaskMemory memory = poll.memory();
         require(
-                memory == null
-                        || (memory.total() >= 0
-                                && memory.sharedHeap() > 0
-                                && memory.singleHeap() > 0
-                                && memory.slotHeap() >= 0),
+                memory != null
+                        && memory.total() >= 0
+                        && memory.sharedHeap() > 0
+                        && memory.singleHeap() > 0
+                        && memory.slotHeap() >= 0,
                 "the memory is not valid");
         checkAll(poll.running());
         poll.held()

@@ -71,7 +71,7 @@ final class HeapLoad {
     }
 
     private boolean isLimited() {
-        return worker.memory() != null && worker.memory().total() > 0;
+        return worker.memory().total() > 0;
     }
 
     private static boolean isSink(Job job, int output) {

@@ -277,6 +277,11 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
             records.addAll(migrations.cancelWaiting(now));
         }
         List<JobEffect> effects = new ArrayList<>();
+        for (JobRecord record : records) {
+            if (record instanceof JobRecord.Restarted) { // maps that had run are near their data again
+                effects.add(new JobEffect.ReadSplits(record.job()));
+            }
+        }
         boolean ready = false;
         for (Job job : state.active()) {
             // Every job is looked at regularly, since an effect may be lost with a process or a connection.

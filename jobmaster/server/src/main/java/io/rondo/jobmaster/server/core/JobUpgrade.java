@@ -7,6 +7,7 @@ import io.rondo.base.wire.Wire;
 import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.jobmaster.client.protocol.JobFeature;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.Replanning;
 import java.util.List;
@@ -44,9 +45,12 @@ final class JobUpgrade {
 
     /** Returns the submission to journal. Once there is an upgraded worker, new jobs go there, and so need no restart. */
     JobSubmission admit(JobSubmission submission) {
-        return submission.level() < JobLevel.CURRENT && !isTooOld(submission) && hasWorker(JobLevel.CURRENT)
-                ? submission.atCurrentLevel()
-                : submission;
+        JobSubmission job = submission.using(submission.features().stream()
+                .filter(feature -> feature != JobFeature.STATED_LEVEL)
+                .toList());
+        return job.level() < JobLevel.CURRENT && !isTooOld(job) && hasWorker(job, JobLevel.CURRENT)
+                ? job.atCurrentLevel()
+                : job;
     }
 
     /** Spares a job that is committing, since its decision may have been written without reaching the journal. */
@@ -61,8 +65,9 @@ final class JobUpgrade {
         JobSubmission submission = job.submission();
         boolean stranded = submission.level() < JobLevel.CURRENT
                 && job.runsTasks()
-                && !hasWorker(submission.level())
-                && hasWorker(JobLevel.CURRENT)
+                && !(job.state() == JobState.RUNNING && job.schedule().allSettled())
+                && !hasWorker(submission, submission.level())
+                && hasWorker(submission, JobLevel.CURRENT)
                 && job.running().isEmpty();
         if (!stranded || isTooOld(submission)) {
             return List.of();
@@ -82,10 +87,11 @@ final class JobUpgrade {
         return submission.level() < FeatureLevels.PEERS.oldest() || Replanning.isUsedBy(submission);
     }
 
-    private boolean hasWorker(int level) {
+    private boolean hasWorker(JobSubmission job, int level) {
         return workers.all().stream()
                 .anyMatch(worker -> worker.level() == level
                         && worker.slots() > 0
+                        && worker.memory().suffices(job.requests())
                         && !state.draining().contains(worker.id()));
     }
 

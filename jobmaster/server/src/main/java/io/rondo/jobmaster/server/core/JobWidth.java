@@ -28,7 +28,7 @@ final class JobWidth {
     static int atFirst(Job job, Workers.Worker worker, RetryPolicy retries) {
         TaskMemory memory = worker.memory();
         JobSubmission submission = job.submission();
-        if (memory == null || memory.slotHeap() == 0) {
+        if (memory.slotHeap() == 0) {
             return TaskMemory.ALL_SLOTS;
         }
         TaskRequests asked = submission.requests();

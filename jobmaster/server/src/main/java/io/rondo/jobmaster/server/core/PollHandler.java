@@ -89,7 +89,6 @@ final class PollHandler {
         List<JobRecord> records =
                 missing(poll, now).limit(Results.MAX_LOST).collect(Collectors.toCollection(ArrayList::new));
         boolean more = records.size() == Results.MAX_LOST; // the worker must list its outputs again
-
         if (poll.leaving() && !state.draining().contains(worker.id())) {
             records.add(new Draining(worker.id(), true, now));
         }

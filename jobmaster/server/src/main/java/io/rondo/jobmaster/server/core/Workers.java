@@ -173,8 +173,7 @@ final class Workers {
     }
 
     private static boolean hasMemoryFor(Worker worker, Job job) {
-        return worker.memory() == null
-                || worker.memory().suffices(job.submission().requests());
+        return worker.memory().suffices(job.submission().requests());
     }
 
     /** The memory of the largest worker, if even that is too small for a task of the job. */
@@ -205,7 +204,6 @@ final class Workers {
     }
 
     void forgetJob(String job) {
-
         memoryWaits.remove(job);
         fetchFailures.keySet().removeIf(map -> map.job().equals(job));
     }

@@ -42,7 +42,7 @@ final class CoreDriver {
     /** The levels of workers that are not of this version. */
     final Map<String, FeatureLevels> levels = new HashMap<>();
 
-    /** The memory of the workers that state one. */
+    /** The memory of the workers that have a limit. */
     final Map<String, TaskMemory> memory = new HashMap<>();
 
     long now = 1_000_000;
@@ -188,7 +188,7 @@ final class CoreDriver {
                         false,
                         null,
                         Release.VERSION,
-                        memory.get(worker)),
+                        memory.getOrDefault(worker, new TaskMemory(0, 1, 1, 1))),
                 levels.getOrDefault(worker, FeatureLevels.SUPPORTED.from(JobLevel.CURRENT))));
     }
 

@@ -210,7 +210,6 @@ final class JobInvariants {
                 boolean changed = order.on() ? draining.add(order.worker()) : draining.remove(order.worker());
                 require(changed, order + " changes nothing");
             } else if (record instanceof JobRecord.Restarted) {
-
                 chosen.removeIf(task -> task.startsWith(record.job() + "/"));
             } else if (record instanceof JobRecord.Assigned one) {
                 assigned(one);

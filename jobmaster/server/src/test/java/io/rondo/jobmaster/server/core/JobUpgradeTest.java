@@ -11,9 +11,11 @@ import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.jobmaster.client.protocol.JobFeature;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.StageSpec;
+import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import java.util.List;
 import java.util.Map;
@@ -175,6 +177,35 @@ class JobUpgradeTest {
         String job = submitToOld(previous("rondo:/out"));
         assertEquals(List.of(), replaceOldWorker());
         assertMustBeSubmittedAgain(job);
+    }
+
+    @Test
+    void anOldWorkerThatIsTooSmallKeepsNoJob() {
+        driver.memory.put("old", new TaskMemory(1 << 30, 1 << 30, 1 << 30, 1 << 20));
+        driver.pass(2 * CoreDriver.TIMEOUT);
+        submitToOld(Graphs.of("u", Map.of("rondo.task-memory", "2g"), previous("rondo:/out")));
+        driver.join("new");
+        driver.tick();
+        assertEquals(1, driver.poll("new").size());
+    }
+
+    @Test
+    void aTickRightAfterTheLastTaskRestartsNothing() {
+        driver.pass(2 * CoreDriver.TIMEOUT);
+        String job = submitToOld(previous("rondo:/out"));
+        driver.report("old", driver.end(driver.poll("old").get(0)));
+        AttemptId reduce = driver.poll("old").get(0);
+        driver.leaving("old", reduce);
+        driver.join("new");
+        driver.core.apply(new JobRecord.AttemptPrepared(reduce, CoreDriver.manifest(reduce), Map.of(), driver.now));
+        driver.tick();
+        assertEquals(JobState.PREPARING, driver.status(job).state());
+    }
+
+    @Test
+    void theJobOfAnEarlierClientNeedsNoFinalisedLevel() {
+        String job = driver.submit(previous("rondo:/out").using(List.of(JobFeature.STATED_LEVEL)));
+        assertEquals(1, Wire.of(JobSubmission.class).level(driver.core.job(job).submission()));
     }
 
     @Test

@@ -210,7 +210,6 @@ final class SimWorker {
             report(new Report.Failed(attempt, ErrorKind.RETRYABLE, "io-failed", "passing " + attempt, "", ""));
         } else if (assignment instanceof Assignment.RunOutput output) {
             report(runOutput(submission, output));
-
         } else if (attempt.kind() == StageKind.PLAN) {
             report(new Report.Planned(
                     attempt, new RandomStages(simulation::below).choice(submission.stages(), attempt)));
