@@ -11,6 +11,7 @@ import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,10 @@ public final class ClassFile {
             return Optional.empty();
         }
     });
+
+    // Tags of constants, from section 4.4 of the JVM specification.
+    private static final int CLASS = 7;
+    private static final int METHOD_OF_CLASS = 10;
 
     private final ClassReader reader;
     private final Map<String, MethodNode> decoded = new HashMap<>();
@@ -138,6 +143,46 @@ public final class ClassFile {
                 return in.readAllBytes();
             }
         }
+    }
+
+    /** The classes that it names, with dots, and without arrays. */
+    public List<String> namedClasses() {
+        char[] buffer = new char[reader.getMaxStringLength()];
+        List<String> classes = new ArrayList<>();
+        for (int at : constants(CLASS)) {
+            String name = reader.readUTF8(at, buffer);
+            if (!name.startsWith("[")) {
+                classes.add(name.replace('/', '.'));
+            }
+        }
+        return classes;
+    }
+
+    /** @param owner with dots */
+    public record Called(String owner, String name) {}
+
+    /** The methods and constructors that it calls, except those of interfaces. */
+    public List<Called> calledMethods() {
+        char[] buffer = new char[reader.getMaxStringLength()];
+        List<Called> methods = new ArrayList<>();
+        for (int at : constants(METHOD_OF_CLASS)) {
+            int nameAndType = reader.getItem(reader.readUnsignedShort(at + 2));
+            methods.add(
+                    new Called(reader.readClass(at, buffer).replace('/', '.'), reader.readUTF8(nameAndType, buffer)));
+        }
+        return methods;
+    }
+
+    /** Where the constants with this tag begin. */
+    private List<Integer> constants(int tag) {
+        List<Integer> found = new ArrayList<>();
+        for (int i = 1; i < reader.getItemCount(); i++) {
+            int at = reader.getItem(i); // 0 in the second slot of a long or a double
+            if (at > 0 && reader.readByte(at - 1) == tag) {
+                found.add(at);
+            }
+        }
+        return found;
     }
 
     /** Decodes a method once, so callers must not change it. Null if the class itself does not declare it. */

@@ -1,7 +1,7 @@
 package io.rondo.engine.planned.job;
 
 import io.rondo.base.lifecycle.Closer;
-import io.rondo.engine.planned.classloading.ConstantPool;
+import io.rondo.engine.data.bytecode.ClassFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ public final class SharedState {
     /** Besides Rondo, these are facades for logging, through which nothing can be set. */
     private static final List<String> HARMLESS = List.of("io.rondo.", "org.slf4j.", "org.apache.commons.logging.");
 
-    private static final Set<String> HOLDERS_OF_PROPERTIES = Set.of("java/lang/System", "java/security/Security");
+    private static final Set<String> HOLDERS_OF_PROPERTIES = Set.of("java.lang.System", "java.security.Security");
     private static final Set<String> SETTERS_OF_PROPERTIES =
             Set.of("setProperty", "clearProperty", "setProperties", "getProperties");
 
@@ -55,7 +55,7 @@ public final class SharedState {
                 open.add(closer.add(new ZipFile(jar.toFile())));
             }
             return search(start.getName(), open, loader);
-        } catch (IOException | IndexOutOfBoundsException e) {
+        } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
             return Optional.of("code that cannot be read");
         }
     }
@@ -65,7 +65,7 @@ public final class SharedState {
         Deque<String> waiting = new ArrayDeque<>(seen);
         for (int read = 0; read < MAX_CLASSES && !waiting.isEmpty(); ) {
             String name = waiting.remove();
-            Optional<ConstantPool> own = find(name, jars);
+            Optional<ClassFile> own = find(name, jars);
             if (own.isEmpty()) {
                 if (isLibrary(name, JobClassLoader.SHARED) && isSupplied(name, loader)) {
                     return Optional.of(name);
@@ -75,13 +75,13 @@ public final class SharedState {
             read++;
             // A nested class names those around it even if it uses nothing of theirs.
             Set<String> called = new HashSet<>();
-            for (ConstantPool.Method method : own.get().methods()) {
+            for (ClassFile.Called method : own.get().calledMethods()) {
                 if (HOLDERS_OF_PROPERTIES.contains(method.owner()) && SETTERS_OF_PROPERTIES.contains(method.name())) {
-                    return Optional.of(method.owner().replace('/', '.') + "." + method.name());
+                    return Optional.of(method.owner() + "." + method.name());
                 }
-                called.add(method.owner().replace('/', '.'));
+                called.add(method.owner());
             }
-            for (String next : own.get().classes()) {
+            for (String next : own.get().namedClasses()) {
                 boolean used = called.contains(next) || !name.startsWith(next + "$");
                 if (used && !begins(next, LANGUAGES) && !begins(next, JobClassLoader.SHARED) && seen.add(next)) {
                     waiting.add(next);
@@ -91,12 +91,12 @@ public final class SharedState {
         return Optional.empty();
     }
 
-    private static Optional<ConstantPool> find(String name, List<ZipFile> jars) throws IOException {
+    private static Optional<ClassFile> find(String name, List<ZipFile> jars) throws IOException {
         for (ZipFile jar : jars) {
             ZipEntry entry = jar.getEntry(file(name));
             if (entry != null) {
                 try (InputStream in = jar.getInputStream(entry)) {
-                    return Optional.of(new ConstantPool(in.readAllBytes()));
+                    return Optional.of(ClassFile.parse(in.readAllBytes()));
                 }
             }
         }
@@ -117,7 +117,7 @@ public final class SharedState {
                     if (in == null) {
                         throw new IOException("the class " + name + " is gone");
                     }
-                    for (String used : new ConstantPool(in.readAllBytes()).classes()) {
+                    for (String used : ClassFile.parse(in.readAllBytes()).namedClasses()) {
                         if (!defined.contains(used)
                                 && isLibrary(used, shared)
                                 && job.hasUsed(used)
