@@ -17,7 +17,7 @@ final class Clients {
     private static final Duration LONGEST_TRY = Duration.ofMinutes(10);
 
     /** Times the tries of all clients. Each would have threads of its own otherwise, and need closing. */
-    static final ScheduledThreadPoolExecutor TIMER =
+    private static final ScheduledThreadPoolExecutor TIMER =
             new ScheduledThreadPoolExecutor(1, new DaemonThreads("bucket-timer"));
 
     static {

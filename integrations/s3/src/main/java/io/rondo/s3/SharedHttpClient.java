@@ -2,6 +2,7 @@ package io.rondo.s3;
 
 import io.rondo.base.lifecycle.BetweenJobs;
 import io.rondo.base.lifecycle.DaemonThreads;
+import java.io.IOException;
 import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -9,13 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
+import org.apache.hc.client5.http.ClientProtocolException;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.HttpExecuteResponse;
 import software.amazon.awssdk.http.SdkHttpClient;
-import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.SystemPropertyTlsKeyManagersProvider;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
@@ -24,12 +26,12 @@ import software.amazon.awssdk.utils.Lazy;
 
 /** The connections of the SDK's clients. They are set up while the caller prepares its first request. */
 final class SharedHttpClient implements SdkHttpClient {
-    static final int MAX_CONNECTIONS = 512;
-    static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-    static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
+    private static final int MAX_CONNECTIONS = 512;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
 
     /** Servers close idle connections, and firewalls forget them without a word. */
-    static final Duration LONGEST_IDLE = Duration.ofSeconds(4);
+    private static final Duration LONGEST_IDLE = Duration.ofSeconds(4);
 
     private static final Map<Route, Lazy<SdkHttpClient>> BY_ROUTE = new ConcurrentHashMap<>();
 
@@ -37,20 +39,16 @@ final class SharedHttpClient implements SdkHttpClient {
         BetweenJobs.add(SharedHttpClient::disconnect);
     }
 
-    private final boolean toAmazon;
+    private record Route(boolean tls, Optional<Proxies.Proxy> proxy) {}
 
-    private record Route(boolean tls, Optional<Proxies.Proxy> proxy, boolean lenient) {}
-
-    private SharedHttpClient(boolean toAmazon) {
-        this.toAmazon = toAmazon;
-    }
+    private SharedHttpClient() {}
 
     static SdkHttpClient to(Access access) {
         Lazy<SdkHttpClient> likely = client(likelyRoute(access));
         if (!likely.hasValue()) {
             new DaemonThreads("bucket-start").newThread(() -> makeEarly(likely)).start();
         }
-        return new SharedHttpClient(access.isAmazon());
+        return new SharedHttpClient();
     }
 
     /** Loads the classes. It keeps no client, since a program may yet set the properties for certificates. */
@@ -64,13 +62,10 @@ final class SharedHttpClient implements SdkHttpClient {
 
     private static Route likelyRoute(Access access) {
         boolean tls = access.endpoint().map(URI::getScheme).orElse("https").equalsIgnoreCase("https");
-        return new Route(tls, Optional.empty(), !access.isAmazon());
+        return new Route(tls, Optional.empty());
     }
 
     private static SdkHttpClient newClient(Route route) {
-        if (route.lenient) {
-            return new LenientHttpClient(tlsOnFirstUse());
-        }
         ProxyConfiguration.Builder proxy =
                 ProxyConfiguration.builder().useSystemPropertyValues(false).useEnvironmentVariableValues(false);
         route.proxy.ifPresent(chosen -> proxy.endpoint(chosen.address())
@@ -119,9 +114,24 @@ final class SharedHttpClient implements SdkHttpClient {
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
         SdkHttpRequest http = request.httpRequest();
         Optional<Proxies.Proxy> proxy = Proxies.OF_THIS_PROCESS.to(http.protocol(), http.host(), http.port());
-        boolean reads = http.method() == SdkHttpMethod.GET || http.method() == SdkHttpMethod.HEAD;
-        Route route = new Route(http.protocol().equals("https"), proxy, reads && !toAmazon && proxy.isEmpty());
-        return client(route).getValue().prepareRequest(request);
+        Route route = new Route(http.protocol().equals("https"), proxy);
+        ExecutableHttpRequest prepared = client(route).getValue().prepareRequest(request);
+        return new ExecutableHttpRequest() {
+            @Override
+            public HttpExecuteResponse call() throws IOException {
+                try {
+                    return prepared.call();
+                } catch (ClientProtocolException e) {
+                    // Its message quotes the answer, which may come from a service that the user must not read.
+                    throw new IOException("an answer that is not HTTP");
+                }
+            }
+
+            @Override
+            public void abort() {
+                prepared.abort();
+            }
+        };
     }
 
     @Override

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
@@ -24,7 +23,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
-import java.util.stream.IntStream;
 import javax.net.ServerSocketFactory;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -70,11 +68,15 @@ class ConnectionsTest {
     }
 
     private static S3Storage storage(URI endpoint) {
-        Access access = new Access(
+        Access access = access(endpoint);
+        return new S3Storage(bucket -> access);
+    }
+
+    private static Access access(URI endpoint) {
+        return new Access(
                 Optional.of(endpoint),
                 Optional.of("us-east-1"),
                 StaticCredentialsProvider.create(AwsBasicCredentials.create("made", "up")));
-        return new S3Storage(bucket -> access);
     }
 
     private void accept(ServerSocket own) {
@@ -126,12 +128,9 @@ class ConnectionsTest {
                 "HTTP/1.1 100 Continue\r\n\r\n" + OK + "Content-Length: 4\r\n\r\nbody",
                 OK + "Folded: a\r\n Content-Length: 1\r\n \r\nContent-Length: 4\r\n\r\nbody",
                 "\r\nHTTP/1.1 200\nETag: e\nCONTENT-LENGTH:4\n\nbody",
-                OK + "Transfer-Encoding : chunked\r\n\r\n4\r\nbody\r\n0\r\n\r\n",
                 OK + "Content-Length:\r\n\t4\r\n\r\nbody",
                 "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Hints\r\nContent-Length: 1\r\n\r\n" + OK
                         + "Content-Length: 4\r\n\r\nbody",
-                OK + "Content-Length: 4\r\ncontent-length: \t4 \r\n\r\nbody",
-                OK + "Content-Length: x\r\nTransfer-Encoding: chunked\r\n\r\n4\r\nbody\r\n0\r\n\r\n",
                 OK + "Content-Length: 1\r\nTransfer-Encoding: Chunked\r\n\r\n4;a=b\r\nbody\r\n0\r\nTrailer: c\r\n\r\n",
                 "HTTP/1.0 200 OK\r\nETag: e\r\nConnection: Keep-Alive\r\nContent-Length: 4\r\n\r\nbody"
             })
@@ -145,18 +144,21 @@ class ConnectionsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "HTTP/1.1 \r\n\r\n",
-                "HTTP/1.1 2000 OK\r\n\r\n",
-                "HTTP/1.1 -20 OK\r\n\r\n",
+                "HTTP/1.1 \r\n\r\n" + CUT,
+                "HTTP/1.1 2000 OK\r\n\r\n" + CUT,
+                "HTTP/1.1 -20 OK\r\n\r\n" + CUT,
                 "HTTP/2.0 200 OK\r\n\r\n",
                 OK + "Content-Length:\r\n\r\n",
                 OK + "Content-Length: 99999999999999999999\r\n\r\n",
                 OK + "Content-Length: " + CUT,
                 OK + "Content-Length: -1\r\n\r\n",
                 OK + "Content-Length: 9\r\n\r\n" + CUT,
+                OK + "Content-Length: 4\r\ncontent-length: \t4 \r\n\r\nbody",
                 OK + "Content-Length: 1\r\nContent-Length: 2\r\n\r\nab",
                 OK + "Transfer-Encoding: chunked\r\n\r\n3\r\n" + CUT,
                 OK + "Transfer-Encoding: chunked\r\n\r\n9\r\n" + CUT,
+                OK + "Transfer-Encoding : chunked\r\n\r\n4\r\nbody\r\n0\r\n\r\n",
+                OK + "Content-Length: x\r\nTransfer-Encoding: chunked\r\n\r\n4\r\nbody\r\n0\r\n\r\n",
                 OK + "Transfer-Encoding: gzip, chunked\r\n\r\n0\r\n\r\n"
             })
     void anAnswerThatIsCutOrInDoubtIsAskedForAgain(String answer) throws IOException {
@@ -164,34 +166,12 @@ class ConnectionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                OK + "\r\n" + CUT,
-                "HTTP/1.0 200 OK\r\nETag: e\r\nContent-Length: 3\r\n\r\ncutting",
-                OK + "Content-Length: 3\r\n\r\ncut" + OK + "Content-Length: 5\r\n\r\nstale"
-            })
-    void anOldVersionNoLengthOrBytesBeyondItEndTheConnection(String answer) throws IOException {
+    @ValueSource(strings = {OK + "\r\n" + CUT, "HTTP/1.0 200 OK\r\nETag: e\r\nContent-Length: 3\r\n\r\ncutting"})
+    void anOldVersionOrNoLengthEndsTheConnection(String answer) throws IOException {
         S3Storage storage = plain(answer);
         assertEquals("cut", get(storage));
         assertEquals("whole", get(storage));
         assertEquals(2, accepted.size());
-    }
-
-    @Test
-    void aHeadMayEndAnywhereInABufferButNotGrowWithoutEnd() throws IOException {
-        S3Storage storage = plain();
-        for (int length : IntStream.concat(IntStream.range(8130, 8200), IntStream.of(60_000))
-                .toArray()) {
-            answers.add(OK + "Long: " + "x".repeat(length) + "\r\nContent-Length: 4\r\n\r\nbody");
-            assertEquals("body", get(storage));
-        }
-        for (String headers : List.of(
-                "Long: " + "x".repeat(80_000) + "\r\n",
-                "Many: x\r\n".repeat(1001),
-                "A: x\r\n" + " x\r\n".repeat(40_000))) {
-            answers.add(OK + headers + "Content-Length: 0\r\n\r\n");
-            assertEquals("whole", get(storage));
-        }
     }
 
     @Test
@@ -209,22 +189,29 @@ class ConnectionsTest {
 
     @Test
     void anotherProtocolsTextIsNotShown() {
-        answers.add("SSH-2.0-secret\r\n\r\n");
+        answers.add("SSH-2.0-secret\r\n\r\n" + CUT);
+        assertEquals(
+                "The target server failed to respond",
+                Refusals.reason(assertThrows(IOException.class, () -> sendOnce("e"))));
+    }
+
+    @Test
+    void aLineThatIsNoHeaderIsNotShown() {
+        answers.add(OK + "secret\r\n\r\n");
         assertEquals(
                 "an answer that is not HTTP", Refusals.reason(assertThrows(IOException.class, () -> sendOnce("e"))));
     }
 
     private void sendOnce(String ifMatch) throws IOException {
+        URI endpoint = serve("http", ServerSocketFactory.getDefault());
         SdkHttpRequest request = SdkHttpRequest.builder()
                 .method(SdkHttpMethod.GET)
-                .uri(URI.create(serve("http", ServerSocketFactory.getDefault()) + "/a/../b?c"))
+                .uri(URI.create(endpoint + "/a/../b?c"))
                 .putHeader("If-Match", ifMatch)
                 .build();
-        try (LenientHttpClient client =
-                new LenientHttpClient((socket, host, port, attachment, context) -> fail("TLS"))) {
-            client.prepareRequest(HttpExecuteRequest.builder().request(request).build())
-                    .call();
-        }
+        SharedHttpClient.to(access(endpoint))
+                .prepareRequest(HttpExecuteRequest.builder().request(request).build())
+                .call();
     }
 
     @Test
