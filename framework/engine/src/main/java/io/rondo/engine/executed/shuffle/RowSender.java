@@ -56,7 +56,6 @@ public final class RowSender<K, V> implements Emitter<K, V> {
      * Returns a sender that takes this one's place, and sends a repeated key once for each block of records. The shape
      * must have no partitioner, which would have to see each record.
      *
-     * @param level the job's feature level
      * @param blockBytes decides where chunks end
      * @param account is told the memory of a block before the first is made
      */
