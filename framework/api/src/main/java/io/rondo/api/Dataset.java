@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * <p>Every record has a key, since separate types of dataset with and without keys would double the API.
  */
 @DoNotImplement
-public interface Dataset<K, V> extends RowWriting<K, V> {
+public interface Dataset<K, V> extends Shuffled<K, V>, RowWriting<K, V> {
 
     // One record after the other
 
@@ -210,6 +210,7 @@ public interface Dataset<K, V> extends RowWriting<K, V> {
      * keys, to give each reducer a range of about the same size. Lines, rows and distinct values have no keys to sort
      * by; they need {@link #sortedBy}.
      */
+    @Override
     Dataset<K, V> sorted();
 
     /**
@@ -374,12 +375,15 @@ public interface Dataset<K, V> extends RowWriting<K, V> {
      *
      * @param components the names of the key's first components, in their order
      */
+    @Override
     Grouped<K, V> groupBy(String... components);
 
     /** One record for each key, whose value is all values of the key folded into one. No value may be null. */
+    @Override
     Dataset<K, V> fold(Combiner<V> fold);
 
     /** Groups by key, and merges values before the shuffle; see {@link Grouped#combine(Combiner)}. */
+    @Override
     Grouped<K, V> combine(Combiner<V> combiner);
 
     /** Groups by key, with a reducer class as the combiner; see {@link Grouped#combineWith(Class)}. */
@@ -389,6 +393,7 @@ public interface Dataset<K, V> extends RowWriting<K, V> {
     Grouped<K, V> combineWith(Reducer<? super K, V, K, V> reducer);
 
     /** Groups by key, and chooses each key's reduce task; see {@link Grouped#partitionBy}. */
+    @Override
     Grouped<K, V> partitionBy(Partitioner<K> partitioner);
 
     /**
@@ -396,12 +401,15 @@ public interface Dataset<K, V> extends RowWriting<K, V> {
      * sort's files instead. A count of 1 also keeps a sort's order through {@code map}, {@code flatMap} and
      * {@code filter} with functions.
      */
+    @Override
     Grouped<K, V> reducers(int count);
 
     /** Reduces the values of each key with a reducer class; see {@link Grouped#reduce(Class)}. */
+    @Override
     <K2, V2> Dataset<K2, V2> reduce(Class<? extends Reducer<? super K, V, K2, V2>> type);
 
     /** Reduces the values of each key with a reducer instance; see {@link Grouped#reduce(Reducer)}. */
+    @Override
     <K2, V2> Dataset<K2, V2> reduce(Reducer<? super K, V, K2, V2> reducer);
 
     // Out
@@ -439,6 +447,7 @@ public interface Dataset<K, V> extends RowWriting<K, V> {
      *
      * @return this dataset
      */
+    @Override
     Dataset<K, V> write(Destination<? super K, ? super V> sink);
 
     /**

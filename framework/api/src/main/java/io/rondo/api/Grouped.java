@@ -9,11 +9,12 @@ import java.util.List;
  * an {@link IllegalPlan}. Immutable, as {@link Dataset}.
  */
 @DoNotImplement
-public interface Grouped<K, V> {
+public interface Grouped<K, V> extends Shuffled<K, V> {
 
     // How groups are formed
 
     /** Groups by the first components of the key only; see {@link Dataset#groupBy}. */
+    @Override
     Grouped<K, V> groupBy(String... components);
 
     // Ordering functions have a type parameter, because Java keeps no result type for a wildcard.
@@ -31,6 +32,7 @@ public interface Grouped<K, V> {
     Grouped<K, V> splitWhen(Function2<? super V, ? super V, Boolean> between);
 
     /** Folds the values of equal keys into one on their way to the reducer, so that fewer of them travel. */
+    @Override
     Grouped<K, V> combine(Combiner<V> combiner);
 
     /**
@@ -56,6 +58,7 @@ public interface Grouped<K, V> {
     Grouped<K, V> combineWith(Reducer<? super K, V, K, V> reducer);
 
     /** Chooses the reducer of each key. Without it, keys are spread by their hash. */
+    @Override
     Grouped<K, V> partitionBy(Partitioner<K> partitioner);
 
     /**
@@ -64,6 +67,7 @@ public interface Grouped<K, V> {
      *
      * @param count 1 or more
      */
+    @Override
     Grouped<K, V> reducers(int count);
 
     // What becomes of each group
@@ -169,6 +173,7 @@ public interface Grouped<K, V> {
     <R> Dataset<K, R> window(List<? extends Window<? super V, ?>> windows, Function2<? super V, Windowed, R> result);
 
     /** One record for each key, whose value is all values of the key folded into one. No value may be null. */
+    @Override
     Dataset<K, V> fold(Combiner<V> fold);
 
     /**
@@ -177,9 +182,11 @@ public interface Grouped<K, V> {
      * @param type a class that names the types of its keys and values, and has a constructor without parameters; each
      *     attempt of a task creates its own instance
      */
+    @Override
     <K2, V2> Dataset<K2, V2> reduce(Class<? extends Reducer<? super K, V, K2, V2>> type);
 
     /** Reduces each group with a lambda, or with a reducer whose constructor has parameters. */
+    @Override
     <K2, V2> Dataset<K2, V2> reduce(Reducer<? super K, V, K2, V2> reducer);
 
     /** Reduces each group with a reducer that emits these types. A lambda needs them if a shuffle or a schema follows. */
@@ -189,8 +196,10 @@ public interface Grouped<K, V> {
     Dataset<K, V> records();
 
     /** The records as they are, in the order of their keys from the first part file to the last; see {@link Dataset#sorted}. */
+    @Override
     Dataset<K, V> sorted();
 
     /** Writes the records as they are, sorted by key within each part file; see {@link Dataset#write}. */
+    @Override
     Dataset<K, V> write(Destination<? super K, ? super V> sink);
 }

@@ -91,6 +91,17 @@ class StageGraphTest {
     }
 
     @Test
+    void aProgramMayChooseBetweenADatasetAndItsGroups() {
+        for (int count : List.of(0, 5)) {
+            StageGraph graph = cut(plan -> {
+                Dataset<String, Long> numbers = read(plan, 1);
+                return (count > 0 ? numbers.reducers(count) : numbers).fold(Long::sum);
+            });
+            assertEquals(count > 0 ? count : 3, graph.stages().get(1).tasks());
+        }
+    }
+
+    @Test
     void newKeysAreShuffledAgain() {
         assertEquals(
                 "MAP; REDUCE reads [0]; REDUCE reads [1]",
