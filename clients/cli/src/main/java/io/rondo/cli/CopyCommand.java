@@ -64,6 +64,7 @@ public final class CopyCommand extends Command {
             "reused-id",
             "rejects",
             "max-rejects",
+            "accept",
             "fail-on-warning",
             "fail-on-nothing-good",
             "quiet");
@@ -265,7 +266,7 @@ public final class CopyCommand extends Command {
     private static Comparison comparison(CopyArguments given, Engine engine, CommandLine line) {
         JobStorages.Use files = JobStorages.use(engine::storage);
         try (files;
-                Warnings.Watch warnings = Warnings.watch(engine.settings().flag(SettingKey.FAIL_ON_WARNING))) {
+                Warnings.Watch warnings = Warnings.watch(engine.settings().jobSettings())) {
             Survey.Result found = Survey.of(given, engine.settings().jobSettings());
             warnings.check(List.of());
             tellAssumptions(found, line);
@@ -296,7 +297,7 @@ public final class CopyCommand extends Command {
     private static Survey.Result survey(CopyArguments given, Engine engine) {
         JobStorages.Use files = JobStorages.use(engine::storage);
         try (files;
-                Warnings.Watch warnings = Warnings.watch(engine.settings().flag(SettingKey.FAIL_ON_WARNING))) {
+                Warnings.Watch warnings = Warnings.watch(engine.settings().jobSettings())) {
             Survey.Result found = Survey.of(given, engine.settings().jobSettings());
             warnings.check(List.of());
             return found;

@@ -146,9 +146,11 @@ public final class SubmitCommand extends Command {
                 "mark-read",
                 null,
                 "count all that incremental inputs have as read, and write no output; try it with --explain"));
+        options.addOption(option("accept", "CODE", "go on after a finding that would fail the job; may be repeated"));
         options.addOption(option("fail-on-warning", null, "fail at a warning, before anything is committed"));
         options.addOption(option("fail-on-nothing-new", null, "fail if no incremental input has anything new"));
-        options.addOption(option("fail-on-nothing-good", null, "fail if all rows that are read of an input are bad"));
+        options.addOption(
+                option("fail-on-nothing-good", null, "fail if all rows of an input are bad, as is the default"));
         options.addOption(option("explain", null, "print the job's stages with the program's lines, and start no job"));
         options.addOption(option("quiet", null, "print nothing but errors and warnings"));
         options.addOption(option(
@@ -256,7 +258,7 @@ public final class SubmitCommand extends Command {
         Map<String, String> engine = engineSettings(line, job);
         Settings settings = SettingOptions.with(engine);
         if (settings.has(SettingKey.CLUSTER)) {
-            try (Warnings.Watch warnings = Warnings.watch(settings.flag(SettingKey.FAIL_ON_WARNING))) {
+            try (Warnings.Watch warnings = Warnings.watch(settings.jobSettings())) {
                 Settings.of(engine).givenForDaemons().forEach(SubmitCommand::warnOfNoEffect);
                 warnings.check(List.of());
             }
@@ -389,11 +391,13 @@ public final class SubmitCommand extends Command {
         if (line.hasOption("min-age")) {
             engine.put(SettingKey.MIN_AGE.key(), line.getOptionValue("min-age"));
         }
+        if (line.hasOption("accept")) {
+            engine.put(SettingKey.ACCEPT.key(), String.join(",", line.getOptionValues("accept")));
+        }
         if (line.hasOption("fail-on-warning")) {
             engine.put(SettingKey.FAIL_ON_WARNING.key(), "true");
         }
-        if (Stream.of("reject-files", "fail-on-nothing-new", "fail-on-nothing-good")
-                .anyMatch(line::hasOption)) {
+        if (Stream.of("reject-files", "fail-on-nothing-new").anyMatch(line::hasOption)) {
             engine.put(
                     SettingKey.FAIL_ON.key(),
                     failures(line, SettingOptions.with(engine).jobSettings()));
@@ -411,7 +415,8 @@ public final class SubmitCommand extends Command {
         try (Engine engine = opening.get()) {
             List<Move> moves;
             thread.setContextClassLoader(request.program().loader());
-            try {
+            Warnings.Watch accepting = Warnings.watch(request.settings());
+            try (accepting) {
                 DefinedJob job = DefinedJob.of(request, engine::storage);
                 moves = new Targets(job, engine::storage, engine.paths(), Targets.Scope.ALL).allRead();
             } finally {
@@ -586,8 +591,8 @@ public final class SubmitCommand extends Command {
             JobResult result = job.await();
             run.engine().warnOfOutputsThatEndHere();
             boolean sifted = result.nothingNew() || result.counters().containsKey(CounterNames.REJECTED_ROWS);
-            if (!sifted && run.line().hasOption("rejects") && !run.line().hasOption("quiet")) {
-                Warnings.give("--rejects had no effect: the job reads no rows of CSV, JSON, Avro or Parquet.");
+            if (!sifted && run.line().hasOption("rejects")) {
+                Warnings.notice("--rejects had no effect: the job reads no rows of CSV, JSON, Avro or Parquet.");
             }
         } catch (JobFailed e) {
             JobStatus end = run.engine().endOf(e);

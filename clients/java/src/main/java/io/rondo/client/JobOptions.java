@@ -45,6 +45,11 @@ public interface JobOptions<T> {
         return setting(SettingKey.RUN_ID.key(), id);
     }
 
+    /** Lets the job go on after findings with these codes, like {@code --accept}. It replaces an earlier choice. */
+    default T accept(String... codes) {
+        return setting(SettingKey.ACCEPT.key(), String.join(",", codes));
+    }
+
     /** Replaces outputs that exist, at the moment of the commit. */
     T overwrite();
 

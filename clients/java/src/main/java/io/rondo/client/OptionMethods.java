@@ -10,13 +10,22 @@ final class OptionMethods {
     private static final Pattern OPTION = Pattern.compile("(?<= |^)--([a-z]+(?:-[a-z]+)*)");
 
     private static final Map<String, String> METHODS = Map.of(
-            "overwrite", "overwrite()",
-            "append", "mode(SaveMode.APPEND)",
-            "overwrite-partitions", "mode(SaveMode.OVERWRITE_PARTITIONS)",
-            "libjars", "jars(…)",
-            "files", "files(…)",
-            "incremental", "incremental(…)",
-            "run-id", "runId(…)");
+            "accept",
+            "accept(…)",
+            "overwrite",
+            "overwrite()",
+            "append",
+            "mode(SaveMode.APPEND)",
+            "overwrite-partitions",
+            "mode(SaveMode.OVERWRITE_PARTITIONS)",
+            "libjars",
+            "jars(…)",
+            "files",
+            "files(…)",
+            "incremental",
+            "incremental(…)",
+            "run-id",
+            "runId(…)");
 
     /** Each has the setting of its own name. */
     private static final List<String> SETTINGS =

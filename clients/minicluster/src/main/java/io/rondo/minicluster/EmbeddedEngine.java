@@ -188,12 +188,12 @@ public final class EmbeddedEngine implements Engine {
             return; // these settings follow from Hadoop's own
         }
         if (job.containsKey(SettingKey.QUEUE.key())) {
-            Warnings.hint("rondo.queue has no effect without a cluster. Name the cluster with --cluster.");
+            Warnings.notice("rondo.queue has no effect without a cluster. Name the cluster with --cluster.");
         }
         if (job.containsKey(SettingKey.TASK_MEMORY.key())
                 && !job.containsKey(SettingKey.TASK_JAVA_OPTIONS.key())
                 && !Settings.ofJob(SettingKey.JVM_PER_TASK, job).flag(SettingKey.JVM_PER_TASK)) {
-            Warnings.hint("rondo.task-memory has no effect on tasks that run in this process. Set its heap with"
+            Warnings.notice("rondo.task-memory has no effect on tasks that run in this process. Set its heap with"
                     + " RONDO_HEAP_MB, or with -Xmx in an application.");
         }
     }

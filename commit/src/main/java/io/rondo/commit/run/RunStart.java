@@ -55,7 +55,7 @@ public final class RunStart implements SubmissionListener {
         this.lastStep = lastStep;
         this.recovery = new Recovery(sites, recovered -> {
             if (recovered.outcome() != Recovered.Outcome.RUNNING) {
-                Warnings.mild(recovered.text()); // once, also if a command plans two jobs
+                Warnings.notice(recovered.text()); // once, also if a command plans two jobs
             }
         });
     }

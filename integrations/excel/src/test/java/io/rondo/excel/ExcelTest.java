@@ -208,7 +208,7 @@ class ExcelTest {
                 "",
                 "name='A'",
                 row(1, text("id"), text("name")) + row(2, number("1", 0), formula) + row(3, number("2", 0), formula));
-        try (Warnings.Watch warnings = Warnings.watch(false)) {
+        try (Warnings.Watch warnings = Warnings.watch()) {
             assertEquals(2, rows(file, Excel.rows("in", Town.class)).size());
             assertEquals(1, warnings.given().size());
             String warning = warnings.given().get(0);
@@ -386,7 +386,7 @@ class ExcelTest {
         assertWarned("row 5 are left out", List.of(new Town(1, "Kiel")), file, Excel.rows("in", Town.class));
         assertEquals(List.of(List.of("1", "Kiel")), show(file, "").rows());
         file = workbook("", "name='A'", table + row(5, number("2", 0)));
-        try (Warnings.Watch warnings = Warnings.watch(true)) {
+        try (Warnings.Watch warnings = Warnings.watch(Map.of("rondo.fail-on-warning", "true"))) {
             assertEquals(List.of(new Town(1, "Kiel"), new Town(2, null)), rows(file, Excel.rows("in", Town.class)));
             assertEquals(List.of(), warnings.given());
         }
@@ -521,7 +521,7 @@ class ExcelTest {
         declare("displayName='Towns' ref='A1:B3' totalsRowCount='1'");
         Path file = workbook("", "name='A'", towns("Kiel") + row(3, number("1", 0), text("Total")));
         for (String sheet : List.of("", "Towns")) {
-            try (Warnings.Watch warnings = Warnings.watch(false)) {
+            try (Warnings.Watch warnings = Warnings.watch()) {
                 assertEquals(1, copied(file, sheet, "").size());
                 assertTrue(warnings.given().toString().contains("the totals"), sheet);
             }
@@ -593,7 +593,7 @@ class ExcelTest {
     void anErrorIsTheSameInAllColumnsAndToldOnce() throws Exception {
         String errors = row(4, "<c t='e'><v>#N/A</v></c>".repeat(2));
         Path file = workbook("", "name='A'", towns("Kiel") + row(3, number("2", 0)) + errors);
-        try (Warnings.Watch warnings = Warnings.watch(false)) {
+        try (Warnings.Watch warnings = Warnings.watch()) {
             assertEquals("Row[id=#N/A, name=#N/A]", copied(file, "", "").get(2));
             assertEquals(1, warnings.given().size());
         }
@@ -613,7 +613,7 @@ class ExcelTest {
 
     private static <R> void assertWarned(String words, List<R> expected, Path file, Input<Long, R> input)
             throws Exception {
-        try (Warnings.Watch warnings = Warnings.watch(false)) {
+        try (Warnings.Watch warnings = Warnings.watch()) {
             assertEquals(expected, rows(file, input));
             assertTrue(
                     warnings.given().toString().contains(words),

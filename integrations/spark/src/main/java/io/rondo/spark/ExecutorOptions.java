@@ -87,19 +87,19 @@ final class ExecutorOptions {
         return JavaOptions.join(options) + " " + spark.getOrDefault(DEFAULTS, "");
     }
 
-    /** Gives a hint for each setting that has no effect. */
+    /** Gives a notice for each setting that has no effect. */
     void noteIgnored(Map<String, String> job) {
         for (SettingKey key : SettingKey.values()) {
             if (isGiven(key, job)
                     && (IGNORED.containsKey(key) || engine.givenForDaemons().contains(key.key()))) {
-                Warnings.hint((key.key() + " has no effect on Spark. " + IGNORED.getOrDefault(key, "")).strip());
+                Warnings.notice((key.key() + " has no effect on Spark. " + IGNORED.getOrDefault(key, "")).strip());
             }
         }
         List<String> ignored = new ArrayList<>(new TaskRequests(job).javaOptions(false));
         ignored.removeAll(carried);
         ignored.replaceAll(option -> option.replaceFirst("(?s)=.*", "=…")); // a value may be a secret
         if (!ignored.isEmpty()) {
-            Warnings.hint("Of rondo.task-java-options, " + String.join(" ", ignored) + " has no effect on Spark. "
+            Warnings.notice("Of rondo.task-java-options, " + String.join(" ", ignored) + " has no effect on Spark. "
                     + (runsTasksInDriver()
                             ? "With a local master, tasks run in the driver, which takes RONDO_JAVA_OPTS or spark-submit's --driver-java-options."
                             : "Give it in " + EXTRA + "."));

@@ -115,7 +115,7 @@ class ReadHiddenRowsTest extends ReadDatabases {
 
     /** @param warning a part of it; empty if there must be none */
     private static void assertReads(int rows, String warning, Callable<List<Integer>> reading) throws Exception {
-        try (Warnings.Watch watch = Warnings.watch(false)) {
+        try (Warnings.Watch watch = Warnings.watch()) {
             assertEquals(upTo(rows), reading.call());
             String given = String.join("\n", watch.given());
             assertTrue(warning.isEmpty() ? given.isEmpty() : given.contains(warning), given);

@@ -3,6 +3,7 @@ package io.rondo.worker.attempt;
 import io.rondo.base.disk.NativeLibraries;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.Finding;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.integration.Integrations;
 import io.rondo.base.security.TaskUserMark;
@@ -52,7 +53,7 @@ final class FailureReports {
 
     /** The packages that call the user's functions, formats and codecs. */
     private static final Pattern CALLERS_OF_FUNCTIONS = Pattern.compile("io\\.rondo\\.(plan|engine\\.(recorded"
-            + "|data\\.(codec|batch|bytecode|loop|shuffle|storage)|planned\\.(stage|usage|io)"
+            + "|data\\.(codec|batch|bytecode|loop|shuffle|storage)|planned\\.(stage|analysis|io)"
             + "|executed\\.(task|operator|table|io)))\\.");
 
     private final String memoryAdvice;
@@ -104,7 +105,10 @@ final class FailureReports {
             kind = ErrorKind.USER;
             code = ErrorCode.INPUT_RECORD_TOO_LARGE.text();
             message = shortened(cause.getMessage());
-        } else if (cause instanceof RondoException known && (!users || TooManyRejects.is(known))) {
+        } else if (cause instanceof RondoException known
+                && (!users
+                        || TooManyRejects.is(known)
+                        || Finding.withCode(known.code()).isPresent())) {
             kind = known.kind();
             code = known.code();
             message = shortened(known.getMessage()) + (known.getCause() == null ? callOf(known) : "");

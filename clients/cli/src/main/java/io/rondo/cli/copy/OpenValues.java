@@ -231,10 +231,10 @@ final class OpenValues {
                 assumptions.add(fact + ", unless it is like \\x01ff. If it is Base64, give " + option + ".");
             }
         } else if (texts.stream().allMatch(HEXADECIMAL.asMatchPredicate())) {
-            Warnings.mild(fact + ", but looks like hexadecimal digits. Write bytes as \\x01ff." + accept);
+            Warnings.give(fact + ", but looks like hexadecimal digits. Write bytes as \\x01ff." + accept);
         } else if (texts.stream().allMatch(OpenValues::isBase64)
                 && !texts.stream().allMatch(PLAIN.asMatchPredicate())) {
-            Warnings.mild(fact + ", but looks like Base64. To decode it, give " + option + "." + accept);
+            Warnings.give(fact + ", but looks like Base64. To decode it, give " + option + "." + accept);
         } else {
             assumptions.add(fact + ". For other bytes, write them as \\x01ff, or in Base64 with " + option + ".");
         }

@@ -295,16 +295,6 @@ class SurroundingsTest {
     }
 
     @Test
-    void aQuietCommandLeavesTheHintsOutUnlessItFails() {
-        Warnings.omitHints();
-        check(new VariableInDefine(), UNKNOWN);
-        assertEquals(List.of(), hints);
-
-        Warnings.giveOmittedHints();
-        assertHint("the environment variable LC_ALL.*");
-    }
-
-    @Test
     void aCarefulProgramGetsNothing() {
         assertEquals(Map.of(), check(new Careful(), UNKNOWN));
         assertEquals(List.of(), hints);

@@ -146,7 +146,7 @@ class FileLifeTest {
     void aLostStreamThatIsLeftOpenIsNamed() throws IOException {
         begin("lost");
         other.delete(file, false);
-        try (Warnings.Watch warnings = Warnings.watch(false)) {
+        try (Warnings.Watch warnings = Warnings.watch()) {
             writer.close();
             assertTrue(warnings.given().toString().contains(file + " was left open"), warnings.given()::toString);
         }

@@ -112,7 +112,7 @@ public abstract class Command {
             CommandLine line = parse(options, args);
             json = line.hasOption(JSON);
             if (line.hasOption("quiet")) {
-                Warnings.omitHints();
+                Warnings.omitNotices();
             }
             if (json || printsResultOnly(line)) { // the code of a program may print too
                 System.setOut(System.err);
@@ -131,11 +131,7 @@ public abstract class Command {
                                 + line.getArgList().get(0) + ".",
                         null);
             }
-            ExitCode exit = run(line);
-            if (exit != ExitCode.SUCCEEDED) {
-                Warnings.giveOmittedHints();
-            }
-            return exit;
+            return run(line);
         } catch (Exception | Error thrown) { // a class may be missing, or the heap too small
             Throwable e = NativeLibraries.explain(thrown)
                     .map(Throwable.class::cast)

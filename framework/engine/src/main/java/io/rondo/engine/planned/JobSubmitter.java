@@ -1,7 +1,6 @@
 package io.rondo.engine.planned;
 
 import io.rondo.base.config.SettingKey;
-import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.storage.Storage;
@@ -53,7 +52,7 @@ public final class JobSubmitter {
      * @param writable throws if the user may not write an output
      */
     public PlannedJob prepare(JobRequest request, Consumer<PlannedOutput> writable, SubmissionListener engine) {
-        try (Warnings.Watch warnings = Warnings.watch(failsOnWarning(request))) {
+        try (Warnings.Watch warnings = Warnings.watch(request.settings())) {
             checkCompression(request.settings());
             DefinedJob defined = DefinedJob.of(request, storages);
             Workload work = new Targets(defined, storages, paths, scope).ask(writable, engine, warnings);
@@ -75,14 +74,13 @@ public final class JobSubmitter {
 
     /** The stages that {@link #prepare} would make, and what is new. It looks at no output, and recovers no run. */
     public Explained explain(JobRequest request) {
-        DefinedJob defined = DefinedJob.of(request, storages);
-        Targets.Preview preview = new Targets(defined, storages, paths, scope).preview();
-        PlannedJob job = planner.plan(defined, preview.work());
-        return new Explained(job.graph(), job.splits(), preview.news(), job.state());
-    }
-
-    private static boolean failsOnWarning(JobRequest request) {
-        return Settings.ofJob(SettingKey.FAIL_ON_WARNING, request.settings()).flag(SettingKey.FAIL_ON_WARNING);
+        Warnings.Watch accepting = Warnings.watch(request.settings());
+        try (accepting) {
+            DefinedJob defined = DefinedJob.of(request, storages);
+            Targets.Preview preview = new Targets(defined, storages, paths, scope).preview();
+            PlannedJob job = planner.plan(defined, preview.work());
+            return new Explained(job.graph(), job.splits(), preview.news(), job.state());
+        }
     }
 
     private static void checkCompression(Map<String, String> settings) {

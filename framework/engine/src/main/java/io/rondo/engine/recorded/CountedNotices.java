@@ -1,23 +1,43 @@
 package io.rondo.engine.recorded;
 
 import io.rondo.base.config.JvmDefault;
+import io.rondo.base.error.Finding;
 import io.rondo.base.log.Warnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The notices that tasks give through counters, so that they reach the submitter from any machine. None fails a job. */
 public final class CountedNotices {
     /** The counter of the tasks that were asked for their input before their first record, and had no single answer. */
     public static final String EARLY_INPUT = "rondo.early-input-tasks";
 
+    /** With a finding's code, the counter of the tasks that have met it. */
+    private static final String ACCEPTED = "rondo.accepted ";
+
     private CountedNotices() {}
 
-    /** Tells the submitter of the warnings, notices and hints among the counters of a job that has ended. */
+    /** Adds the accepted findings of a task to its counters, as far as these have room. */
+    public static void count(Set<Finding> met, Map<String, Long> counters) {
+        for (Finding finding : met) {
+            if (CounterLimits.roomOfEngine(counters.keySet()) > 0) {
+                counters.put(ACCEPTED + finding.code(), 1L);
+            }
+        }
+    }
+
+    /** Tells the submitter of the warnings and notices among the counters of a job that has ended. */
     public static void give(Map<String, Long> counters) {
         CountedWarnings.of(counters).forEach(Warnings::give);
         of(counters).forEach(Warnings::notice);
-        JvmDefault.notices(counters).forEach(Warnings::hint);
+        for (Finding finding : Finding.values()) {
+            long tasks = counters.getOrDefault(ACCEPTED + finding.code(), 0L);
+            if (tasks > 0) {
+                Warnings.notice("Accepted " + finding.code() + " in " + tasks + (tasks == 1 ? " task." : " tasks."));
+            }
+        }
+        JvmDefault.notices(counters).forEach(Warnings::notice);
     }
 
     /** The notices among the counters of a task or a job. */

@@ -76,17 +76,6 @@ public final class CountedWarnings {
 
     /** @param counters of a task or a job */
     public static List<String> of(Map<String, Long> counters) {
-        List<String> warnings = failing(counters);
-        if (counters.containsKey(CounterNames.NOTHING_GOOD)) {
-            warnings.add(
-                    "All rows of an input, or all for a table, were set aside as bad. The rejects give the reasons."
-                            + " To fail in that case, give --fail-on-nothing-good.");
-        }
-        return warnings;
-    }
-
-    /** Those that {@code --fail-on-warning} makes failures. */
-    public static List<String> failing(Map<String, Long> counters) {
         List<String> warnings = new ArrayList<>();
         long rows = counters.getOrDefault(CounterNames.WINDOWS_1252_ROWS, 0L);
         if (rows > 0) {

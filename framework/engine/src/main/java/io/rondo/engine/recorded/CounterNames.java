@@ -16,9 +16,6 @@ public final class CounterNames {
     /** The counter of the rows and records that were set aside. Only a job that would set them aside has it. */
     public static final String REJECTED_ROWS = "rondo.rejected-rows";
 
-    /** A job has this counter if all rows of an input, or all for a table, were set aside. */
-    public static final String NOTHING_GOOD = "rondo.nothing-good";
-
     /** The counter of the rows of CSV that were not UTF-8, and were read as Windows-1252 for want of an option. */
     public static final String WINDOWS_1252_ROWS = "rondo.windows-1252-rows";
 

@@ -6,6 +6,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.codec.NoCodecException;
+import io.rondo.base.log.Warnings;
 import io.rondo.base.text.ShellWords;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.StepTypes;
@@ -37,12 +38,15 @@ public final class Plans {
      * @throws IllegalPlan if the job cannot run; the message says what to change
      */
     public static JobPlan define(Program program, List<String> arguments) {
-        return define(program, arguments, Map.of());
+        return recorded(program, new RecordedArguments(arguments), Map.of(), false);
     }
 
-    /** The same for a job with settings, which may add to the options of its inputs. */
+    /** The same for a job with settings, which may add to the options of its inputs, and accept findings. Its warnings are the submitter's, and fail no task. */
     public static JobPlan define(Program program, List<String> arguments, Map<String, String> settings) {
-        return recorded(program, new RecordedArguments(arguments), settings, false);
+        Warnings.Watch accepting = Warnings.watch(settings);
+        try (accepting) {
+            return recorded(program, new RecordedArguments(arguments), settings, false);
+        }
     }
 
     /** Like {@link #define}, but each step knows its lines in the program. Tasks have no use for them. */

@@ -42,7 +42,6 @@ final class RejectSteps {
     private final String path;
     private final String maxRejects;
     private final boolean setsFilesAside;
-    private final boolean needsGood;
 
     /** The steps that read rows. */
     private final List<Flow> reads = new ArrayList<>();
@@ -58,7 +57,7 @@ final class RejectSteps {
     RejectSteps(PlanRecorder plan, Map<String, String> settings) {
         this.plan = plan;
         this.setsFilesAside = !FailOn.BAD_FILE.isIn(settings);
-        this.needsGood = FailOn.NOTHING_GOOD.isIn(settings);
+
         this.path = settings.getOrDefault(SettingKey.REJECTS.key(), "");
         this.maxRejects = settings.getOrDefault(SettingKey.MAX_REJECTS.key(), "");
     }
@@ -206,8 +205,7 @@ final class RejectSteps {
         return all.gather(VERB, format, Flow.INTERNAL)
                 .then(
                         VERB,
-                        new Action.Each(
-                                () -> new RejectTally(limit, needsGood), Code.CHANGES_KEYS, new Form.TallyRejects()),
+                        new Action.Each(() -> new RejectTally(limit), Code.CHANGES_KEYS, new Form.TallyRejects()),
                         StepTypes.of(DataType.of(Void.class), DataType.of(Reject.class)));
     }
 }

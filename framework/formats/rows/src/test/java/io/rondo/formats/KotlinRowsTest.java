@@ -208,7 +208,7 @@ class KotlinRowsTest {
     void codeThatAKeyIgnoresIsWarnedOf(String name, String warning) throws Exception {
         IgnoredCode ignored = IgnoredCode.watch();
         try (ignored;
-                Warnings.Watch watch = Warnings.watch(false)) {
+                Warnings.Watch watch = Warnings.watch()) {
             Codecs.key(classes.loadClass(name));
             assertEquals(warning == null ? 0 : 1, watch.given().size(), watch.given()::toString);
             watch.given().forEach(given -> assertTrue(given.contains(warning), given));

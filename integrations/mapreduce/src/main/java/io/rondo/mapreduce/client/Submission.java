@@ -159,7 +159,7 @@ final class Submission {
             copies.close();
         };
         boolean started = false;
-        try (Warnings.Watch warnings = Warnings.watch(Sessions.settings(conf).flag(SettingKey.FAIL_ON_WARNING))) {
+        try (Warnings.Watch warnings = Warnings.watch(Sessions.settings(conf).jobSettings())) {
             Engine.PreparedJob prepared = prepare(job, loan == null ? "" : loan.name());
             CommitPlan.of(job).warning().ifPresent(this::warn);
             TaskVariables.warning(conf).ifPresent(this::warn);

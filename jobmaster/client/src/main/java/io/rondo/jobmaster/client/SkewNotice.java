@@ -19,7 +19,8 @@ public final class SkewNotice {
                 .filter(finding -> finding.cause() == Cause.LARGE_PARTITION || finding.cause() == Cause.LARGE_SPLIT)
                 .filter(finding ->
                         hasSeveralTasks(job, finding.stage())) // a single partition may be what the author wants
-                .forEach(finding -> Warnings.hint("The job is skewed. " + finding.evidence() + " " + finding.advice()));
+                .forEach(finding ->
+                        Warnings.notice("The job is skewed. " + finding.evidence() + " " + finding.advice()));
     }
 
     private static boolean hasSeveralTasks(JobProfile job, String stage) {

@@ -1,5 +1,8 @@
 package io.rondo.base.config;
 
+import io.rondo.base.error.Finding;
+import java.util.Arrays;
+
 /** All settings. The description of a new setting must say when to change it. */
 public enum SettingKey {
     CLUSTER(
@@ -187,6 +190,12 @@ public enum SettingKey {
             "0s",
             SettingRule.DURATION,
             "How long a file must have been unchanged before an incremental job reads it, as with --min-age."),
+    ACCEPT(
+            "rondo.accept",
+            "none",
+            SettingRule.someOf(
+                    Arrays.stream(Finding.values()).map(Finding::code).toArray(String[]::new)),
+            "The codes of the findings that do not fail the job, with commas, as with --accept."),
     FAIL_ON_WARNING(
             "rondo.fail-on-warning",
             "false",
@@ -196,8 +205,8 @@ public enum SettingKey {
             "rondo.fail-on",
             "bad-file",
             SettingRule.someOf("bad-file", "nothing-new", "nothing-good"),
-            "Conditions that fail a job: bad-file, nothing-new and nothing-good. --reject-files removes"
-                    + " the first; --fail-on-nothing-new and --fail-on-nothing-good add the others."),
+            "Conditions that fail a job: bad-file, which --reject-files removes, and nothing-new, which"
+                    + " --fail-on-nothing-new adds. nothing-good changes nothing, since that always fails a job."),
     CSV(
             "rondo.csv",
             "",

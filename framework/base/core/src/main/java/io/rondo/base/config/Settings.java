@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
  */
 public final class Settings {
     private static final Set<SettingKey> JOB_SETTINGS = EnumSet.of(
+            SettingKey.ACCEPT,
             SettingKey.BATCH_THRESHOLD,
             SettingKey.BROADCAST_LIMIT,
             SettingKey.CHANGED_FILES,

@@ -1,22 +1,28 @@
 package io.rondo.base.log;
 
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorCode;
+import io.rondo.base.error.Finding;
 import io.rondo.base.error.RondoException;
-import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the user of something that does not fail a job by itself. A command keeps all warnings of its process for
- * {@code --json}. The planner and each task {@link #watch} those of their thread, to fail on them if the user has asked.
+ * Rondo's three grades of messages: {@linkplain #refuse an error} for a loss that it knows of, {@linkplain #give a warning} for a
+ * doubt, and {@linkplain #notice a notice} for the rest. A command keeps all warnings of its process for {@code --json}. The planner
+ * and each task {@link #watch} their thread, which applies the job's {@code rondo.accept} and {@code rondo.fail-on-warning}.
  */
 public final class Warnings {
     private static final int MAX_KEPT = 100;
@@ -28,18 +34,34 @@ public final class Warnings {
 
     private static final Set<String> NOTICED = new LinkedHashSet<>();
 
-    /** Null unless a quiet command runs. Guarded by the class, as the two above are. */
-    private static List<String> omitted;
+    /** Whether the command leaves out notices. Guarded by the class, as the two above are. */
+    private static boolean quiet;
 
     private Warnings() {}
 
-    /** A command prints each warning once. */
+    /**
+     * Throws the finding's error, unless the job of this thread accepts it. Then the message is a notice, which a task gives only for the
+     * first of its kind.
+     */
+    public static void refuse(Finding finding, String message) {
+        Watch watch = WATCH.get();
+        if (watch == null || !watch.accepts.contains(finding)) {
+            throw finding.error(message);
+        }
+        if (watch.met.add(finding) || !watch.isOfTask()) {
+            notice("Accepted " + finding.code() + ": " + message);
+        }
+    }
+
+    /** Tells the user of a doubt. A command prints each warning once. */
     public static void give(String message) {
         Watch watch = WATCH.get();
         if (watch != null) {
             watch.add(message);
         }
-        mild(message);
+        if (keep(message)) {
+            LoggerFactory.getLogger(ProcessLog.NOTICES).warn("{}", message);
+        }
     }
 
     /** @param note adds to the failure that a warning of this thread may become */
@@ -50,13 +72,6 @@ public final class Warnings {
         }
     }
 
-    /** A warning that never fails a job, since it may be mistaken, or scripts have run well without it. */
-    public static void mild(String message) {
-        if (keep(message)) {
-            LoggerFactory.getLogger(ProcessLog.NOTICES).warn("{}", message);
-        }
-    }
-
     /** Tells the user of something that may well be right, and so never fails a job. A command prints it once. */
     public static void notice(String message) {
         if (isNewNotice(message)) {
@@ -64,38 +79,15 @@ public final class Warnings {
         }
     }
 
-    /** A notice that a run which is right may get each time, so that a command leaves it out under {@code --quiet}. */
-    public static void hint(String message) {
-        if (!omit(message)) {
-            notice(message);
-        }
-    }
-
-    private static synchronized boolean omit(String message) {
-        if (omitted != null && omitted.size() < MAX_KEPT) {
-            omitted.add(message);
-        }
-        return omitted != null;
-    }
-
-    /** Leaves out the hints, until the command ends. */
-    public static synchronized void omitHints() {
-        omitted = new ArrayList<>();
-    }
-
-    /** For a command that fails, since a hint may name the cause. */
-    public static void giveOmittedHints() {
-        takeOmitted().forEach(Warnings::notice);
-    }
-
-    private static synchronized List<String> takeOmitted() {
-        List<String> all = omitted == null ? List.of() : omitted;
-        omitted = null;
-        return all;
+    /** Leaves out the notices, until the command ends. */
+    public static synchronized void omitNotices() {
+        quiet = true;
     }
 
     private static synchronized boolean isNewNotice(String message) {
-        return kept == null || ProcessLog.isOfDaemon() || NOTICED.size() >= MAX_KEPT || NOTICED.add(message);
+        return kept == null
+                || ProcessLog.isOfDaemon()
+                || (!quiet && (NOTICED.size() >= MAX_KEPT || NOTICED.add(message)));
     }
 
     /** Returns false if the command has it already. */
@@ -122,7 +114,7 @@ public final class Warnings {
 
     public static synchronized void endCommand() {
         kept = null;
-        omitted = null;
+        quiet = false;
     }
 
     /** The warnings since the command began, in their order. */
@@ -143,35 +135,60 @@ public final class Warnings {
         return advice < 0 ? Optional.empty() : Optional.of(message.substring(advice + ADVICE.length()));
     }
 
-    /** @param fails the value of {@code rondo.fail-on-warning} */
-    public static Watch watch(boolean fails) {
-        return watch(fails, new LinkedHashSet<>());
+    /** Watches for a job with these settings. */
+    public static Watch watch(Map<String, String> settings) {
+        return new Watch(failsOnWarning(settings), accepted(settings), new LinkedHashSet<>());
+    }
+
+    /** Takes the warnings away from the thread's watch, and never fails on them. What that watch accepts stays accepted. */
+    public static Watch watch() {
+        Watch outer = WATCH.get();
+        return new Watch(false, outer == null ? Set.of() : outer.accepts, new LinkedHashSet<>());
     }
 
     /** The watch of a task. It sorts the warnings by their texts, since lent threads give them in any order. */
-    public static Watch watchTask(boolean fails) {
-        return watch(fails, new TreeSet<>());
+    public static Watch watchTask(Map<String, String> settings) {
+        return new Watch(failsOnWarning(settings), accepted(settings), new TreeSet<>());
     }
 
-    private static Watch watch(boolean fails, Set<String> given) {
-        Watch watch = new Watch(fails, given, WATCH.get());
-        WATCH.set(watch);
-        return watch;
+    private static boolean failsOnWarning(Map<String, String> settings) {
+        return Settings.ofJob(SettingKey.FAIL_ON_WARNING, settings).flag(SettingKey.FAIL_ON_WARNING);
+    }
+
+    private static Set<Finding> accepted(Map<String, String> settings) {
+        Set<Finding> accepted = EnumSet.noneOf(Finding.class);
+        for (String code : settings.getOrDefault(SettingKey.ACCEPT.key(), "").split(",", -1)) {
+            Finding.withCode(code).ifPresent(accepted::add);
+        }
+        return accepted;
     }
 
     /** Notes the warnings of the thread that made it, until that thread closes it. */
     public static final class Watch implements AutoCloseable {
         private final boolean fails;
+        private final Set<Finding> accepts;
+        private final Set<Finding> met = ConcurrentHashMap.newKeySet();
         private final Watch outer;
         private final Queue<Consumer<Throwable>> notes = new ConcurrentLinkedQueue<>();
 
         /** Guarded by this watch. */
         private final Set<String> given;
 
-        private Watch(boolean fails, Set<String> given, Watch outer) {
+        private Watch(boolean fails, Set<Finding> accepts, Set<String> given) {
             this.fails = fails;
+            this.accepts = accepts;
             this.given = given;
-            this.outer = outer;
+            this.outer = WATCH.get();
+            WATCH.set(this);
+        }
+
+        private boolean isOfTask() {
+            return given instanceof NavigableSet;
+        }
+
+        /** The accepted findings that the watched threads have met. */
+        public Set<Finding> met() {
+            return Set.copyOf(met);
         }
 
         /** Notes the warnings of the calling thread too, for as long as that thread lives. */

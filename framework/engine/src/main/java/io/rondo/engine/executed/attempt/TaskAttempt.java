@@ -1,8 +1,6 @@
 package io.rondo.engine.executed.attempt;
 
 import io.rondo.api.Emitter;
-import io.rondo.base.config.SettingKey;
-import io.rondo.base.config.Settings;
 import io.rondo.base.lifecycle.HeapReserve;
 import io.rondo.base.lifecycle.TaskStreams;
 import io.rondo.base.log.Warnings;
@@ -93,10 +91,8 @@ public final class TaskAttempt implements TaskHost, Closeable {
         this.shuffles = new ShuffleInputs(this, graph, stage, host);
         this.batchHost = new AttemptBatches(attempt, job, host, shuffles);
         this.context = new AttemptContext(attempt, task, job, host);
-        boolean fails =
-                Settings.ofJob(SettingKey.FAIL_ON_WARNING, job.settings()).flag(SettingKey.FAIL_ON_WARNING);
         this.limit = RecordLimits.use(job.settings());
-        this.warnings = Warnings.watchTask(fails);
+        this.warnings = Warnings.watchTask(job.settings());
         this.connectors = ConnectorMemory.use(host.memory(), attempt::checkCancelled);
         this.streams = job.shared().streams().beginTask();
     }
@@ -167,13 +163,14 @@ public final class TaskAttempt implements TaskHost, Closeable {
         attempt.dropForeignInterrupt();
         attempt.checkThreads();
         streams.releaseAll();
-        warnings.check(CountedWarnings.failing(counters));
+        warnings.check(CountedWarnings.of(counters));
         if (context.wasAskedEarly() && CounterLimits.roomOfEngine(counters.keySet()) > 0) {
             counters.put(CountedNotices.EARLY_INPUT, 1L);
         }
         CountedNotices.of(counters).forEach(Warnings::notice);
         idle.count(counters);
         CountedWarnings.count(warnings.given(), counters);
+        CountedNotices.count(warnings.met(), counters);
         attempt.enter(AttemptState.Phase.SUCCEEDED);
     }
 
@@ -326,13 +323,9 @@ public final class TaskAttempt implements TaskHost, Closeable {
         host.copiesInstances();
     }
 
-    /** The warnings of {@code define} are the submitter's, and must not count again for a task that has borrowed a core. */
     @Override
     public JobPlan defineAgain() {
-        Warnings.Watch ignored = Warnings.watch(false);
-        try (ignored) {
-            return host.defineAgain();
-        }
+        return host.defineAgain();
     }
 
     /** A lent thread ends with the attempt, so nothing needs to be undone. */

@@ -55,9 +55,6 @@ class MapperOperator extends ObjectOperator {
             public void finish() throws Exception {
                 super.finish();
                 context.host().count(CounterNames.REJECTED_ROWS, tally.count());
-                if (tally.hasNothingGood()) {
-                    context.host().count(CounterNames.NOTHING_GOOD, 1);
-                }
             }
         };
     }

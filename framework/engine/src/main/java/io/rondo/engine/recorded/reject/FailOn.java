@@ -8,8 +8,7 @@ import java.util.Map;
 /** What may fail a job that could go on, as {@code rondo.fail-on} lists it. */
 public enum FailOn {
     BAD_FILE,
-    NOTHING_NEW,
-    NOTHING_GOOD;
+    NOTHING_NEW;
 
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

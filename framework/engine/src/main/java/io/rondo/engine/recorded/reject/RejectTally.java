@@ -4,6 +4,8 @@ import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.api.Reject;
 import io.rondo.api.RejectLimit;
+import io.rondo.base.error.Finding;
+import io.rondo.base.log.Warnings;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,15 +36,13 @@ public final class RejectTally implements Mapper<Object, Object, Object, Object>
     }
 
     private final RejectLimit limit;
-    private final boolean needsGood;
+
     private final Map<Integer, Source> sources = new TreeMap<>();
     private long count;
     private Reject first;
     private RowLocation last;
 
-    /** @param needsGood whether it fails if all rows of an input are bad */
-    public RejectTally(RejectLimit limit, boolean needsGood) {
-        this.needsGood = needsGood;
+    public RejectTally(RejectLimit limit) {
         this.limit = limit;
     }
 
@@ -92,8 +92,8 @@ public final class RejectTally implements Mapper<Object, Object, Object, Object>
         for (Source source : sources.values()) {
             if (source.rejects > 0 && (double) source.rejects / (double) source.rows > limit.share()) {
                 throw TooManyRejects.byShare(limit, source.rejects, source.rows, source.first);
-            } else if (needsGood && source.isAllBad()) {
-                throw TooManyRejects.nothingGood(source.rejects, source.first);
+            } else if (source.isAllBad()) {
+                Warnings.refuse(Finding.INPUT_ALL_BAD, TooManyRejects.allBad(source.rejects, source.first));
             }
         }
     }
@@ -101,10 +101,5 @@ public final class RejectTally implements Mapper<Object, Object, Object, Object>
     /** The number of rejects. A row that several inputs have rejected is one. */
     public long count() {
         return count;
-    }
-
-    /** Whether a tap has had rows, and no good one. */
-    public boolean hasNothingGood() {
-        return sources.values().stream().anyMatch(Source::isAllBad);
     }
 }

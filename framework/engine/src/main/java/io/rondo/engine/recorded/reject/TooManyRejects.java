@@ -34,9 +34,9 @@ public final class TooManyRejects {
         return failure("Far more rows are bad than the limit of " + Quantities.count(limit.count()), "One", one);
     }
 
-    static RondoException nothingGood(long rejects, Reject first) {
-        return failure(
-                rows(rejects) + " bad, and none is good", "The first", first, "leave out --fail-on-nothing-good");
+    static String allBad(long rejects, Reject first) {
+        return withExample(rows(rejects) + " bad, and none is good", "The first", first)
+                + "\n  Check the input and its format.";
     }
 
     /** A check tolerates no bad record. */
@@ -52,17 +52,17 @@ public final class TooManyRejects {
     }
 
     private static RondoException failure(String excess, String which, Reject example) {
-        return failure(excess, which, example, "raise --max-rejects or the program's limit");
-    }
-
-    private static RondoException failure(String excess, String which, Reject example, String otherwise) {
-        String line = example.line() == null ? "" : " at line " + example.line();
         return RondoException.user(
                 "input-rejected",
-                excess + ". " + which + (example.file() == null ? "" : " is in " + example.file() + line) + ": "
-                        + (example.column() == null ? "" : "in column " + example.column() + ", ")
-                        + RowText.excerpt(example.reason()).replaceFirst("\\.$", "") + "."
-                        + RowText.line(example.text())
-                        + "\n  Nothing was written. Correct the input, or " + otherwise + ".");
+                withExample(excess, which, example)
+                        + "\n  Nothing was written. Correct the input, or raise --max-rejects or the program's limit.");
+    }
+
+    private static String withExample(String excess, String which, Reject example) {
+        String line = example.line() == null ? "" : " at line " + example.line();
+        return excess + ". " + which + (example.file() == null ? "" : " is in " + example.file() + line) + ": "
+                + (example.column() == null ? "" : "in column " + example.column() + ", ")
+                + RowText.excerpt(example.reason()).replaceFirst("\\.$", "") + "."
+                + RowText.line(example.text());
     }
 }

@@ -194,7 +194,7 @@ class SetsAndMapsTest {
     void aPlainMapWithAnotherComparatorKeepsItsPresentOrderAndWarns() {
         Map<String, Integer> byLength = filled(new TreeMap<>(BY_LENGTH));
         for (Map<String, Integer> map : List.of(byLength, Collections.unmodifiableMap(byLength))) {
-            try (Warnings.Watch warnings = Warnings.watch(false)) {
+            try (Warnings.Watch warnings = Warnings.watch()) {
                 assertEquals(
                         "{a=1, bb=2, Ccc=3}",
                         sent(Headers.class, new Headers(map, 0)).byName.toString());

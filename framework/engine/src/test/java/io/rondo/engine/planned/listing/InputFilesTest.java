@@ -255,7 +255,7 @@ class InputFilesTest {
     }
 
     private List<String> warningsOfReading(String path, int expectedFiles) throws IOException {
-        try (Warnings.Watch watch = Warnings.watch(false)) {
+        try (Warnings.Watch watch = Warnings.watch()) {
             assertEquals(expectedFiles, files(directory + "/" + path).size());
             return watch.given();
         }

@@ -46,7 +46,7 @@ public record TaskSurroundings(
                         calls.ofFiles().stream().map(call -> ofFile(call, otherArguments(request, job))),
                         job.code().fieldsSetElsewhere().stream().map(TaskSurroundings::ofField))
                 .flatMap(hints -> hints.flatMap(Optional::stream).limit(3))
-                .forEach(Warnings::hint);
+                .forEach(Warnings::notice);
         Map<String, String> settings = new HashMap<>();
         for (JvmDefault used : JvmDefault.values()) {
             if (!used.isSetBy(javaOptions)) {

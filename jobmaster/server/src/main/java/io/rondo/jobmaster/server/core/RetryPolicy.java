@@ -2,6 +2,7 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.Finding;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.time.Backoff;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
@@ -69,7 +70,9 @@ record RetryPolicy(int maxAttempts, boolean retriesAll) {
 
     /** Whether a failure may be due to a small heap. User code and connectors may give such a failure almost any code. */
     static boolean mayDependOnHeap(String code) {
-        return !code.equals(ErrorCode.WARNING.text()) && !code.equals(ErrorCode.EMITTED_IN_CLEANUP.text());
+        return !code.equals(ErrorCode.WARNING.text())
+                && !code.equals(ErrorCode.EMITTED_IN_CLEANUP.text())
+                && Finding.withCode(code).isEmpty();
     }
 
     enum Remedy {
@@ -98,7 +101,9 @@ record RetryPolicy(int maxAttempts, boolean retriesAll) {
             return Remedy.RETRY_UNCOUNTED;
         }
         ErrorKind counted = COUNTED_AS.getOrDefault(code, kind);
-        return REFUSAL_CODES.contains(code) || isPermanent(counted, failuresBefore, sameBefore)
+        return REFUSAL_CODES.contains(code)
+                        || Finding.withCode(code).isPresent()
+                        || isPermanent(counted, failuresBefore, sameBefore)
                 ? Remedy.FAIL_JOB
                 : Remedy.RETRY;
     }

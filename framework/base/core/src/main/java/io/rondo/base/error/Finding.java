@@ -1,0 +1,31 @@
+package io.rondo.base.error;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * What Rondo knows to lose or change rows, although a user can mean it. Such a finding fails the job unless the user accepts its code,
+ * with {@code --accept} or {@code rondo.accept}. Scripts name the codes, so a constant must not be renamed.
+ */
+public enum Finding {
+    /** All rows of an input, or all for a table, are rejects. */
+    INPUT_ALL_BAD,
+    ;
+
+    /** The code of the error, and the word for {@code --accept}, such as {@code input-all-bad}. */
+    public String code() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public static Optional<Finding> withCode(String code) {
+        return Arrays.stream(values())
+                .filter(finding -> finding.code().equals(code))
+                .findFirst();
+    }
+
+    /** The error of a job that has not accepted this finding. */
+    public RondoException error(String message) {
+        return RondoException.user(code(), message + " If you mean this, give --accept " + code() + ".");
+    }
+}
