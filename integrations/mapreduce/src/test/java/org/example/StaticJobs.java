@@ -61,6 +61,40 @@ public final class StaticJobs {
         }
     }
 
+    /** Each task numbers its lines from 1, as it does in a JVM of its own. */
+    public static final class Numbering {
+        private Numbering() {}
+
+        static final class Map extends Lines {
+            private static final Set<String> SEEN = new HashSet<>();
+
+            @Override
+            String valueOf(String line) {
+                SEEN.add(line);
+                return Integer.toString(SEEN.size());
+            }
+        }
+
+        public static void main(Job job) throws Exception {
+            job.getConfiguration().setInt("mapreduce.job.running.map.limit", 1);
+            run(job, Map.class);
+        }
+    }
+
+    /** It only reads its constant, as a word count does. */
+    public static final class Constant {
+        private Constant() {}
+
+        static final class Map extends Lines {
+            private static final Text ONE = new Text("1");
+
+            @Override
+            String valueOf(String line) {
+                return ONE.toString();
+            }
+        }
+    }
+
     public static final class AssignedByDriver {
         private static String suffix = "unset";
 

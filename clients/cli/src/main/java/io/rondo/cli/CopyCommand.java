@@ -171,7 +171,7 @@ public final class CopyCommand extends Command {
                     Survey.Result found = settings.has(SettingKey.RUN_ID) && !line.hasOption("dry-run")
                             ? surveyForRetry(given, engine, ofSurvey)
                             : survey(given, engine);
-                    tellAssumptions(found, line);
+                    found.assumptions().forEach(Warnings::notice);
                     if (!ofSurvey.containsKey(JobPlan.TAKEN)) { // such a job changes nothing
                         tellChanges(given, found, engine, line.hasOption("dry-run") || onCluster);
                     }
@@ -269,7 +269,7 @@ public final class CopyCommand extends Command {
                 Warnings.Watch warnings = Warnings.watch(engine.settings().jobSettings())) {
             Survey.Result found = Survey.of(given, engine.settings().jobSettings());
             warnings.check(List.of());
-            tellAssumptions(found, line);
+            found.assumptions().forEach(Warnings::notice);
             return Comparison.of(given, found.transfers());
         }
     }
@@ -314,12 +314,6 @@ public final class CopyCommand extends Command {
             }
             ofJob.put(JobPlan.TAKEN, e.getMessage());
             return survey(given.overwriting(), engine);
-        }
-    }
-
-    private static void tellAssumptions(Survey.Result found, CommandLine line) {
-        if (!line.hasOption("quiet")) {
-            found.assumptions().forEach(Warnings::notice);
         }
     }
 

@@ -68,11 +68,12 @@ class UnattendedRunsTest extends DailyRuns {
     }
 
     @Test
-    void aRunFailsOnRequestIfNothingIsGoodOrNew() throws IOException {
+    void aRunFailsIfNothingIsGoodAndOnRequestIfNothingIsNew() throws IOException {
         String strict = ASIDE + "--fail-on-nothing-good --fail-on-nothing-new";
         put("in/README", "Ask Ann about these files.\n");
         put("in/a.csv", "id\none\n");
         assertSays("2 rows are bad, and none is good", load(BAD_USE, strict, "@/in"));
+        assertSays("--accept input-all-bad", load(BAD_USE, ASIDE, "@/in"));
         assertFalse(Files.exists(directory.resolve("position")));
 
         put("in/b.csv", "id\n2\n");

@@ -88,6 +88,34 @@ class WarningsCommandTest {
         assertTrue(load(ExitCode.SUCCEEDED).json().contains("\"warnings\":[\"Read as new"));
     }
 
+    @Test
+    void anAcceptedFindingOfATaskIsANoticeThatQuietLeavesOut() throws IOException {
+        put("2.csv", "two,tue");
+        String rejects = "--rejects=" + directory.resolve("bad");
+        assertTrue(load(ExitCode.BAD_USE, rejects).json().contains("\"code\":\"input-all-bad\""));
+        assertTrue(load(ExitCode.BAD_USE, rejects, "--accept", "input-al-bad")
+                .errors()
+                .contains("input-all-bad"));
+        assertEquals(
+                "",
+                load(ExitCode.SUCCEEDED, rejects, "--fail-on-warning", "--accept", "input-all-bad")
+                        .errors());
+
+        Printed told = run(
+                new SubmitCommand(),
+                ExitCode.SUCCEEDED,
+                List.of(
+                        "--accept",
+                        "closes-static-field",
+                        "--accept",
+                        "input-all-bad",
+                        rejects + "2",
+                        directory.resolve("Days.java").toString(),
+                        uri("in/2.csv"),
+                        uri("other")));
+        assertTrue(told.errors().contains("Notice: Accepted input-all-bad"), told.errors());
+    }
+
     /** Warns in its task, with a text that a job keeps only the beginning of. */
     public static final class Warns implements Program {
         static final String TEXT = "Waiting for a database. ".repeat(20) + "The end.";

@@ -18,7 +18,6 @@ import io.rondo.base.config.Settings;
 import io.rondo.client.Job;
 import io.rondo.client.JobFailed;
 import io.rondo.client.Rondo;
-import io.rondo.engine.recorded.CountedWarnings;
 import io.rondo.minicluster.Misbehaving.How;
 import io.rondo.minicluster.Misbehaving.Next;
 import io.rondo.minicluster.Misbehaving.Where;
@@ -30,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -102,8 +102,6 @@ class MisbehavingCodeTest {
                     : Optional.of(Misbehaving.THREAD).filter(thread -> where == Where.OWN_THREAD);
         } else if (where == Where.OWN_THREAD) {
             return Optional.of("out of memory").filter(cause -> how == How.OUT_OF_MEMORY && inTaskProcesses);
-        } else if (inClose && how.thrown.get() instanceof Exception) {
-            return Optional.empty();
         }
         return Optional.of(
                 how == How.OUT_OF_MEMORY && where != Where.CONSTRUCTOR
@@ -159,7 +157,7 @@ class MisbehavingCodeTest {
         }
     }
 
-    /** A thread of the map emits once the reduce has its records. The reduce then waits for the file {@code go}. */
+    /** A thread of the map emits once the reduce has its records. The reduce waits until it is cancelled. */
     public static final class LateThread implements Program {
         record Leaves(Path gates) implements Mapper<Long, Void, Long, Long> {
             @Override
@@ -169,7 +167,12 @@ class MisbehavingCodeTest {
                     Conditions.until("the reduce runs", () -> Files.exists(gates.resolve("reducing")));
                     out.emit(n, n);
                 };
-                new Thread(late, Misbehaving.THREAD).start();
+                start(late);
+            }
+
+            /** Stands for a library, whose threads the planner does not see. */
+            private static void start(Runnable work) {
+                new Thread(work, Misbehaving.THREAD).start();
             }
         }
 
@@ -182,7 +185,7 @@ class MisbehavingCodeTest {
                     .map(sum -> {
                         Files.writeString(
                                 gates.resolve("reducing"), TaskContext.current().attempt());
-                        Conditions.until("the test goes on", () -> Files.exists(gates.resolve("go")));
+                        new CountDownLatch(1).await();
                         return sum;
                     })
                     .write(Text.table("file:" + gates.resolve("out")));
@@ -190,25 +193,11 @@ class MisbehavingCodeTest {
     }
 
     private void checkLateThread(Rondo rondo) throws Exception {
-        Path lenient = Files.createDirectory(directory.resolve("lenient"));
-        Job job = rondo.job(LateThread.class, lenient.toString()).submit();
-        Conditions.until("the job has a warning", () -> !warningsOf(job).isEmpty());
-        Files.createFile(lenient.resolve("go"));
-        String warnings = CountedWarnings.of(job.await().counters()).toString();
-        assertTrue(warnings.contains("The thread " + Misbehaving.THREAD), warnings);
-
-        Path strict = Files.createDirectory(directory.resolve("strict"));
-        Job failing = rondo.job(LateThread.class, strict.toString())
-                .setting("rondo.fail-on-warning", "true")
-                .submit();
-        assertTrue(assertThrows(JobFailed.class, failing::await).getMessage().contains(Misbehaving.THREAD));
-    }
-
-    private static List<String> warningsOf(Job job) {
-        try {
-            return CountedWarnings.of(job.progress().counters());
-        } catch (JobFailed | InterruptedException e) {
-            throw new AssertionError(e);
-        }
+        Path gates = Files.createDirectory(directory.resolve("gates"));
+        JobFailed failure = assertThrows(
+                JobFailed.class, rondo.job(LateThread.class, gates.toString()).submit()::await);
+        assertEquals("emitted-elsewhere", failure.code());
+        assertTrue(failure.getMessage().contains("The thread " + Misbehaving.THREAD), failure::getMessage);
+        assertFalse(Files.exists(gates.resolve("out")));
     }
 }

@@ -135,6 +135,11 @@ class WorkerLifeTest {
     /** The first attempt of the last map hangs. */
     static final class Slow extends Remainders {
         @Override
+        public void define(Plan plan, Args args) {
+            super.define(plan.speculation(true), args);
+        }
+
+        @Override
         void map(String attempt) throws Exception {
             if (attempt.equals("map-00005-0")) {
                 new CountDownLatch(1).await();

@@ -33,9 +33,9 @@ public interface Plan {
     Plan name(String name);
 
     /**
-     * Says whether a slow task may run a second time beside the first. It may, unless this says {@code false} or the
-     * setting {@code rondo.speculation} forbids it. Forbid it if the tasks change something outside the job, which
-     * would be done twice.
+     * Says whether a slow task may run a second time beside the first. Without this call, only a task whose steps are all {@linkplain
+     * Dataset#stateless stateless} may, since any other might change something outside the job twice. The setting {@code
+     * rondo.speculation=false} forbids it in any case.
      *
      * @throws IllegalPlan if this was said before
      */

@@ -1,6 +1,8 @@
 package io.rondo.mapreduce;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rondo.mapreduce.classes.ProgramCode;
@@ -67,6 +69,13 @@ class StaticFieldsTest {
         } finally {
             System.getProperties().remove(StaticJobs.MEETING);
         }
+    }
+
+    @Test
+    void aTaskFindsNothingThatAnEarlierOneHasLeft() throws Exception {
+        assertEquals(List.of("a\t1", "b\t1"), lines(StaticJobs.Numbering::main));
+        assertTrue(staticsOf(StaticJobs.ReusedText.class).mayChangeInTasks());
+        assertFalse(staticsOf(StaticJobs.Constant.class).mayChangeInTasks());
     }
 
     @Test

@@ -81,12 +81,11 @@ class TaskEndsTest {
                             out.collect(key, line);
                         } catch (IOException | RuntimeException swallowed) {
                         }
-                        gates.resolve("emitted").toFile().mkdir();
-                    }, "batch-sender").start();
+                        }, "batch-sender").start();
                 }
                 public void reduce(LongWritable key, Iterator<Text> lines, OutputCollector<LongWritable, Text> out, Reporter reporter) {
                     gates.resolve("reducing").toFile().mkdir();
-                    await("emitted");
+                    while (!Thread.currentThread().isInterrupted()) Thread.yield();
                 }
                 public static void main(String[] args) throws Exception {
                     JobConf job = new JobConf(Ends.class);
@@ -142,9 +141,9 @@ class TaskEndsTest {
     }
 
     @Test
-    void aRecordAfterTheEndOfItsTaskIsNamed() throws Exception {
+    void aRecordAfterTheEndOfItsTaskFailsTheJob() throws Exception {
         Files.writeString(directory.resolve("in"), "line\n");
-        String printed = submit(0, jar(LATE_THREAD), "Ends", directory.toString());
+        String printed = submit(1, jar(LATE_THREAD), "Ends", directory.toString());
         assertTrue(printed.contains("The thread batch-sender emitted a record after its task had ended"), printed);
     }
 

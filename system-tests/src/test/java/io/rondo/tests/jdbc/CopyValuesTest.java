@@ -218,6 +218,8 @@ class CopyValuesTest extends CopyCommands {
         load(1, csv, into + " --compare");
 
         csv = "id,hash\n1,Af8C\n";
+        load(2, csv, into);
+        into = into.replace(" --fail-on-warning", "");
         assertThat(load(0, csv, into).at("/warnings/0").asText()).contains("Base64", "--type 'hash=byte[]'");
         assertEquals(List.of("41663843"), rows(kind, hex));
         assertThat(load(0, csv, into + " --compare").path("warnings")).hasSize(1);
@@ -244,14 +246,16 @@ class CopyValuesTest extends CopyCommands {
     }
 
     @Test
-    void rejectsAreKeptFromDayToDayAndAWarningSaysIfNoRowIsGood() throws Exception {
+    void rejectsAreKeptFromDayToDayAndOnlyBadRowsFailUnlessAccepted() throws Exception {
         sql(Kind.SQLITE, "CREATE TABLE dues (id int, n int NOT NULL)");
         String into = into(Kind.SQLITE, "dues") + " --overwrite --rejects @bad --fail-on-warning";
         assertThat(load(0, "id,n\n1,2\n2,x\n", into).path("warnings")).isEmpty();
         String bad = "id,n\n3,y\n4,\n";
-        load(2, bad, into + " --fail-on-nothing-good");
+        assertEquals("input-all-bad", load(2, bad, into).at("/failure/code").asText());
         assertEquals(List.of("1"), rows(Kind.SQLITE, "SELECT id FROM dues"));
-        assertThat(load(0, bad, into).at("/warnings/0").asText()).contains("set aside", "--fail-on-nothing-good");
+        assertThat(load(0, bad, into + " --accept input-all-bad").path("warnings"))
+                .isEmpty();
+        assertSaid("Accepted input-all-bad");
         assertEquals(3, copy(0, "@bad @all.csv").at("/tables/0/rows").asInt());
     }
 

@@ -73,9 +73,14 @@ class ReusedIdsTest {
     }
 
     private void isNoRetry(String content, String id, String why) throws Exception {
-        JsonNode end = copy(0, content, "--append", "--run-id", id, "--fail-on-warning");
+        JsonNode end = copy(0, content, "--append", "--run-id", id);
         String warning = end.at("/warnings/0").asText();
         assertTrue(end.has("nothingNew") && warning.contains(why) && warning.contains(id), end.toString());
+        assertEquals(
+                "warning",
+                copy(2, content, "--append", "--run-id", id, "--fail-on-warning")
+                        .at("/failure/code")
+                        .asText());
         assertEquals(
                 "run-id-reused",
                 copy(2, content, "--append", "--run-id", id, "--reused-id", "fail")

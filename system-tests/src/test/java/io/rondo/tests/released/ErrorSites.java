@@ -19,6 +19,7 @@ import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.TreeScanner;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.Finding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -29,6 +30,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
@@ -58,7 +60,10 @@ final class ErrorSites {
 
     static synchronized List<Site> ofProduct() {
         if (ofProduct == null) {
-            ofProduct = in(MainSource.all());
+            ofProduct = Stream.concat(
+                            in(MainSource.all()).stream(),
+                            Stream.of(Finding.values()).map(finding -> new Site(finding.code(), ErrorKind.USER)))
+                    .toList();
         }
         return ofProduct;
     }

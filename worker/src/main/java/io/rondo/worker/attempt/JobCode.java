@@ -9,6 +9,7 @@ import io.rondo.base.wire.Wire;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.executed.attempt.AttemptState;
 import io.rondo.engine.executed.attempt.SharedObjects;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.LoadedProgram;
@@ -19,6 +20,7 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.worker.heap.StageLimit;
 import io.rondo.worker.shuffle.JobLocations;
 import java.io.IOException;
@@ -62,8 +64,8 @@ public final class JobCode implements AutoCloseable {
     private final Map<Integer, StageLimit> stageLimits = new ConcurrentHashMap<>();
     private volatile int mostThreads = Integer.MAX_VALUE;
 
-    /** See {@link #warnWithNextTask}. */
-    private volatile Optional<String> pendingWarning = Optional.empty();
+    /** See {@link #failNextTask}. */
+    private volatile Optional<String> lostRecord = Optional.empty();
 
     private JobCode(
             JobSubmission submission,
@@ -202,12 +204,14 @@ public final class JobCode implements AutoCloseable {
     }
 
     /** For an engine that hears only from tasks that end, as Spark's driver does. */
-    public void warnWithNextTask(String warning) {
-        pendingWarning = Optional.of(warning);
+    public void failNextTask(Report.LateRecord late) {
+        lostRecord = Optional.of(late.warning());
     }
 
-    Optional<String> pendingWarning() {
-        return pendingWarning;
+    void requireNoLostRecord() {
+        if (lostRecord.isPresent()) {
+            throw RondoException.user(AttemptState.EMITTED_ELSEWHERE, lostRecord.get());
+        }
     }
 
     StageLimit limitOf(int stage) {

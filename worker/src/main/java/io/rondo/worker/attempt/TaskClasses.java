@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The classes that a job's attempts in this process run on. Rondo's own tasks share them. Hadoop's expect to have static
- * fields to themselves, so each gets a copy of the classes, and leaves it to a later one with all that the JIT has
+ * fields to themselves, so each gets a copy of the classes. Unless it may have changed such a field, it leaves the copy to a later one, with all that the JIT has
  * compiled. Those that cannot run on copies take turns. Thread-safe.
  */
 final class TaskClasses implements Closeable {
@@ -24,6 +24,7 @@ final class TaskClasses implements Closeable {
     private final ClassLoader job;
     private final boolean takesTurns;
     private final boolean copies;
+    private final boolean fresh;
     private final Deque<URLClassLoader> idle = new ArrayDeque<>();
     private boolean closed;
 
@@ -31,6 +32,7 @@ final class TaskClasses implements Closeable {
         this.job = job;
         this.takesTurns = settings.containsKey(JobSubmission.TASKS_TAKE_TURNS);
         this.copies = !takesTurns && settings.containsKey(JobSubmission.HADOOP_JOB);
+        this.fresh = settings.containsKey(JobSubmission.FRESH_CLASSES);
     }
 
     synchronized Lease lease() {
@@ -79,7 +81,7 @@ final class TaskClasses implements Closeable {
             if (hasTurn) {
                 TURN.release();
             }
-            if (copy != null && !(succeeded && keep(copy))) {
+            if (copy != null && !(succeeded && !fresh && keep(copy))) {
                 Thread.currentThread().setContextClassLoader(job);
                 copy.close();
             }

@@ -4,7 +4,6 @@ import io.rondo.api.Emitter;
 import io.rondo.base.config.JvmDefault;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
-import io.rondo.base.log.Warnings;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.executed.attempt.AttemptHost;
@@ -288,17 +287,17 @@ final class WorkerAttempt implements AttemptHost {
         return output.in(file);
     }
 
-    private Report finish(TaskAttempt task, MapOutputBuilder builder) throws IOException {
+    private Report finish(TaskAttempt task, MapOutputBuilder builder) throws Exception {
         try {
             return report(task, stage.sends().isEmpty() ? null : store(builder));
-        } catch (IOException | RuntimeException | Error e) {
+        } catch (Exception | Error e) {
             services.mapOutputs().kept().ifPresent(kept -> kept.drop(id));
             throw e;
         }
     }
 
     /** @param output null if the task sends nothing */
-    private Report report(TaskAttempt task, MapOutput output) throws IOException {
+    private Report report(TaskAttempt task, MapOutput output) throws Exception {
         attempt.dropForeignInterrupt(); // the last folds have run since the steps ended
         Map<String, Long> counters = task.counters();
         if (output != null) {
@@ -317,7 +316,7 @@ final class WorkerAttempt implements AttemptHost {
                 counters.put(difference, 1L);
             }
         }
-        code.pendingWarning().ifPresent(Warnings::give);
+        code.requireNoLostRecord();
         task.conclude(counters);
         keys.count(counters);
         if (output == null) {

@@ -4,21 +4,26 @@ import static io.rondo.minicluster.programs.Observed.assertRefused;
 import static io.rondo.minicluster.programs.Observed.ofSteps;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rondo.api.Args;
 import io.rondo.api.Combiner;
 import io.rondo.api.Dataset;
 import io.rondo.api.Emitter;
 import io.rondo.api.Grouped;
 import io.rondo.api.Mapper;
 import io.rondo.api.Plan;
+import io.rondo.api.Program;
 import io.rondo.api.Range;
 import io.rondo.api.Reducer;
 import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
 import io.rondo.api.local.LocalJobRunner;
+import io.rondo.api.local.TestJob;
 import java.io.IOException;
 import java.io.Writer;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
@@ -197,18 +202,16 @@ class MapperContractTest {
     @Test
     void anInstanceIsClosedAfterAnyEnd() throws Exception {
         for (Use use : USES) {
-            for (String failing : List.of("none", "close")) {
-                List<String> calls = new CopyOnWriteArrayList<>();
-                lines(plan -> use.of(words(plan), new Resource(calls, failing)));
-                assertEquals(List.of("setup", "cleanup", "close"), calls);
-            }
-            for (String failing : List.of("setup", "work", "cleanup")) {
+            List<String> ofSuccess = new CopyOnWriteArrayList<>();
+            lines(plan -> use.of(words(plan), new Resource(ofSuccess, "none")));
+            assertEquals(List.of("setup", "cleanup", "close"), ofSuccess);
+            for (String failing : List.of("setup", "work", "cleanup", "close")) {
                 List<String> calls = new CopyOnWriteArrayList<>();
                 assertRefused(
                         failing + " has failed",
                         () -> lines(plan -> use.of(words(plan), new Resource(calls, failing))));
                 assertEquals(
-                        failing.equals("cleanup") ? List.of("setup", "cleanup", "close") : List.of("setup", "close"),
+                        failing.startsWith("cl") ? List.of("setup", "cleanup", "close") : List.of("setup", "close"),
                         calls);
             }
         }
@@ -266,13 +269,6 @@ class MapperContractTest {
         }
     }
 
-    @Test
-    void anInstanceThatWouldCloseAStaticFieldIsLeftOpen() throws Exception {
-        assertEquals(
-                List.of("cat 2", "dog 1", "the 3"),
-                lines(plan -> words(plan).map(Sharing.class).reduce(Sum.class).map(Sharing.class)));
-    }
-
     static final class SharingPool implements Mapper<String, Long, String, Long>, AutoCloseable {
         private static final ForkJoinPool POOL = new ForkJoinPool(1);
 
@@ -303,13 +299,38 @@ class MapperContractTest {
     }
 
     @Test
-    void anInstanceThatWouldShutDownOrClearAStaticFieldIsLeftOpen() throws Exception {
-        List<Class<? extends Mapper<String, Long, String, Long>>> mappers =
-                List.of(SharingPool.class, SharingStopWords.class);
-        for (var mapper : mappers) {
-            assertEquals(
-                    List.of("cat 2", "dog 1", "the 3"),
-                    lines(plan -> words(plan).map(mapper).reduce(Sum.class).map(mapper)));
+    void aCloseThatReleasesAStaticFieldIsRefused() {
+        assertRefused("static field LOG", () -> lines(plan -> words(plan).map(new Sharing())));
+        assertRefused("static field POOL", () -> lines(plan -> words(plan).map(SharingPool.class)));
+        assertRefused("static field STOP_WORDS", () -> lines(plan -> words(plan).map(SharingStopWords.class)));
+    }
+
+    /** Any task may clear its cache. */
+    public static final class Caching implements Program {
+        static final class Strips implements Mapper<Long, String, Long, String>, AutoCloseable {
+            private static final Map<String, String> CACHE = new ConcurrentHashMap<>();
+
+            @Override
+            public void map(Long key, String word, Emitter<Long, String> out) {
+                out.emit(key, CACHE.computeIfAbsent(word, String::strip));
+            }
+
+            @Override
+            public void close() {
+                CACHE.clear();
+            }
         }
+
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.createDataset(List.of(" a "), String.class).map(new Strips()).write(Text.values("out"));
+        }
+    }
+
+    @Test
+    void anAcceptedCloseIsCalled() throws Exception {
+        TestJob job = TestJob.of(Caching.class).setting("rondo.accept", "closes-static-field");
+        assertEquals("a\n", LocalJobRunner.run(job).text("main"));
+        assertEquals(Map.of(), Caching.Strips.CACHE);
     }
 }

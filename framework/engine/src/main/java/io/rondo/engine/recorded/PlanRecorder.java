@@ -15,6 +15,9 @@ import io.rondo.api.io.Origin;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.base.config.SettingKey;
+import io.rondo.base.error.Finding;
+import io.rondo.base.log.Warnings;
+import io.rondo.engine.data.bytecode.FieldCode;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.recorded.aggregate.Spills;
 import io.rondo.engine.recorded.graph.Action;
@@ -96,6 +99,9 @@ final class PlanRecorder implements Plan {
     public Plan speculation(boolean allowed) {
         Refusals.refuseRepeated(speculation.isPresent(), "speculation", "Leave out one of the two.");
         speculation = Optional.of(allowed);
+        if (allowed) {
+            fixed.put(JobPlan.UNSPECULATED, "");
+        }
         return this;
     }
 
@@ -205,8 +211,16 @@ final class PlanRecorder implements Plan {
      * none, since it may run several samples with the same objects.
      */
     <T> T closedWithTask(T code) {
-        if (!traced && code instanceof AutoCloseable closeable) {
-            binding.closeAtEnd(closeable);
+        if (code instanceof AutoCloseable closeable) {
+            FieldCode.staticFieldClosedBy(code.getClass())
+                    .ifPresent(field -> Warnings.refuse(
+                            Finding.CLOSES_STATIC_FIELD,
+                            "The close of " + code.getClass().getName() + " releases the static field " + field
+                                    + ", which other tasks may still need. Leave that out, or get the object from"
+                                    + " TaskContext.shared, which closes it after the job."));
+            if (!traced) {
+                binding.closeAtEnd(closeable);
+            }
         }
         return code;
     }

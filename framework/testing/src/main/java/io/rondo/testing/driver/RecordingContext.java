@@ -60,7 +60,7 @@ final class RecordingContext implements TaskContext {
 
     @Override
     public <T> T shared(String name, Function1<TaskContext, T> make) throws Exception {
-        return given.shared().get(name, () -> make.apply(this), this::progress);
+        return given.shared().get(name, () -> make.apply(this));
     }
 
     @Override

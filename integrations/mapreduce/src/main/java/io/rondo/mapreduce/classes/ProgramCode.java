@@ -78,6 +78,11 @@ public final class ProgramCode {
         return names.distinct().flatMap(name -> graph.find(name).stream()).toList();
     }
 
+    /** As {@link #call}, for what the tasks run of the program's own code. */
+    public Optional<String> ownCallInTasks(Pattern callees) {
+        return call(own(initialisedTasks), callees);
+    }
+
     /** One call of a method whose full name matches, as a clause. */
     static Optional<String> call(Collection<MethodCode> methods, Pattern callees) {
         Predicate<String> wanted = callees.asMatchPredicate();

@@ -73,6 +73,24 @@ public final class SharedStatics {
                                 "Rondo cannot read the code of " + type.getName() + ", which may use static fields"));
     }
 
+    /** Whether a task may leave something in a static field of the program's own classes. */
+    public boolean mayChangeInTasks() {
+        return uses(code.tasks).entrySet().stream()
+                .filter(uses -> graph.isOwn(uses.getKey().getDeclaringClass()))
+                .anyMatch(uses -> uses.getValue().stream().anyMatch(use -> mayChange(uses.getKey(), use)));
+    }
+
+    /** Nearly every job has a {@code static IntWritable ONE}, so a Writable counts only where it is set. */
+    private boolean mayChange(Field field, Use use) {
+        String type = field.getType().getName();
+        return use.assigns()
+                || (type.startsWith("org.apache.hadoop.io.")
+                        ? use.method.calls.stream()
+                                .anyMatch(call -> call.owner().equals(type)
+                                        && !call.name().matches("<init>|get.*|toString|equals|compareTo"))
+                        : field.getType() == ThreadLocal.class || !isImmutable(field.getType(), new HashSet<>()));
+    }
+
     /** The name of a field that the driver assigns, and that tasks read but never assign. */
     public Optional<String> setOnlyByDriver() {
         Map<Field, List<Use>> ofTasks = uses(code.tasks);

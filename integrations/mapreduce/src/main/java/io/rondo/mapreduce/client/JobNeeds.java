@@ -57,6 +57,16 @@ final class JobNeeds {
                         : statics.onceInAProcess().or(() -> withDriver ? statics.passedInStatics() : Optional.empty()));
     }
 
+    /** Whether each task needs static fields that no earlier one has used. */
+    boolean freshClasses() {
+        return new SharedStatics(code).mayChangeInTasks();
+    }
+
+    /** A call in the tasks' own code of a method whose full name matches, as a clause. */
+    Optional<String> callInTasks(Pattern callees) {
+        return code.ownCallInTasks(callees);
+    }
+
     /** For a job whose tasks run in other processes. */
     void warnOfDriversFields() {
         new SharedStatics(code)

@@ -7,7 +7,6 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.client.engine.Engine;
-import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -222,6 +221,8 @@ final class Submission {
             }
             if (ownProcesses || need.isPresent()) {
                 settings.put(JobSubmission.TASKS_TAKE_TURNS, "true");
+            } else if (needs.freshClasses()) {
+                settings.put(JobSubmission.FRESH_CLASSES, "true");
             }
             for (String key : List.of(MRJobConfig.MAP_MAX_ATTEMPTS, MRJobConfig.REDUCE_MAX_ATTEMPTS)) {
                 if (!isDefault(conf, key)) {
@@ -247,10 +248,10 @@ final class Submission {
     private Settings withOriginals(Settings given, String reason) {
         String key = SettingKey.JVM_PER_TASK.key();
         if (session.embedded() || given.given().containsKey(key)) {
-            Connectors.warn("The job's tasks run one at a time, as on Hadoop's local runner, since " + reason + ".");
+            Warnings.notice("The job's tasks run one at a time, as on Hadoop's local runner, since " + reason + ".");
             return given;
         }
-        Connectors.warn("Each of the job's tasks gets a JVM of its own, since " + reason + ".");
+        Warnings.notice("Each of the job's tasks gets a JVM of its own, since " + reason + ".");
         Map<String, String> all = new HashMap<>(given.given());
         all.put(key, "true");
         return Settings.of(all);

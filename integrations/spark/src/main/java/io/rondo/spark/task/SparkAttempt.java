@@ -91,7 +91,7 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
         if (report instanceof Report.Failed failed) {
             hung = failed;
         } else if (report instanceof Report.LateRecord late) {
-            running.warnWithNextTask(late.warning());
+            running.failNextTask(late);
         } else if (context.isInterrupted()) {
             attempt.cancel();
         }

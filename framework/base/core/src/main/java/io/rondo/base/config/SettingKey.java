@@ -230,7 +230,7 @@ public enum SettingKey {
             "rondo.speculation",
             "true",
             SettingRule.FLAG,
-            "Whether a slow task gets a speculative attempt; use false for jobs whose tasks have side effects."),
+            "Whether a slow task gets a speculative attempt. Unless this is given, only one of stateless steps does."),
     JVM_PER_TASK(
             "rondo.jvm-per-task",
             "false",

@@ -9,6 +9,8 @@ import java.util.Optional;
  * with {@code --accept} or {@code rondo.accept}. Scripts name the codes, so a constant must not be renamed.
  */
 public enum Finding {
+    /** A task's {@code close} releases a static field, which other tasks may still need. */
+    CLOSES_STATIC_FIELD,
     /** All rows of an input, or all for a table, are rejects. */
     INPUT_ALL_BAD,
     ;

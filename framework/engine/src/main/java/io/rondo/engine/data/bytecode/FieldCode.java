@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.objectweb.asm.Opcodes;
@@ -131,13 +132,15 @@ public final class FieldCode {
                 .anyMatch(call -> isOwn(type, call) && call.name.equals("close") && call.desc.equals("()V"));
     }
 
-    /** Whether {@code close} releases the object in a static field, perhaps through the other methods of its class. */
-    public static boolean closesStaticField(Class<?> type) {
+    /** The name of a static field whose object {@code close} releases, perhaps through the other methods of its class. */
+    public static Optional<String> staticFieldClosedBy(Class<?> type) {
         return callsFrom(type, "close", "()V", new HashSet<>()).stream()
-                .anyMatch(call -> RELEASES.contains(call.name)
+                .filter(call -> RELEASES.contains(call.name)
                         && call.desc.startsWith("()")
                         && call.getOpcode() != Opcodes.INVOKESTATIC
-                        && operationBefore(call).getOpcode() == Opcodes.GETSTATIC);
+                        && operationBefore(call).getOpcode() == Opcodes.GETSTATIC)
+                .map(call -> ((FieldInsnNode) operationBefore(call)).name)
+                .findFirst();
     }
 
     /** The calls in a method, and in the methods of its class and its superclasses that it reaches. */

@@ -146,7 +146,7 @@ public final class AttemptContext implements WorkerContext {
             host.madeSharedObject();
             return made;
         };
-        return job.shared().get(name, maker, this::progress);
+        return job.shared().get(name, maker, attempt);
     }
 
     @Override
@@ -202,7 +202,7 @@ public final class AttemptContext implements WorkerContext {
 
     @Override
     public <T extends Closeable> T ofJob(Class<T> type, Opener<T> opener) throws IOException, InterruptedException {
-        return job.shared().get(type, opener::open, this::progress);
+        return job.shared().get(type, opener::open, attempt);
     }
 
     @Override

@@ -19,7 +19,7 @@ public class AttemptState {
     /** The highest progress of an attempt that still fetches its partition. */
     public static final double FETCHING = 0.4;
 
-    static final String EMITTED_ELSEWHERE = "emitted-elsewhere";
+    public static final String EMITTED_ELSEWHERE = "emitted-elsewhere";
 
     private static final int MAX_THREAD_NAME = 100;
 
@@ -37,7 +37,7 @@ public class AttemptState {
      * NEW         it is assigned
      * RUNNING     its thread takes it                 is written                         fails the attempt
      * CLEANED_UP  each step's cleanup has returned    fails the attempt                  fails the attempt
-     * SUCCEEDED   the user's objects are closed       gives the job a warning            gives the job a warning
+     * SUCCEEDED   the user's objects are closed       fails the job                      fails the job
      * </pre>
      */
     enum Phase {
@@ -167,7 +167,7 @@ public class AttemptState {
     }
 
     /** Throws the refusal of a call by another thread, if there was one, even if that thread caught it. */
-    final void checkThreads() {
+    public final void checkThreads() {
         if (misuse != null) {
             throw misuse;
         }
@@ -206,13 +206,13 @@ public class AttemptState {
         if (warns) {
             warnAfterEnd(
                     "The thread " + Excerpt.shortened(Thread.currentThread().getName(), MAX_THREAD_NAME)
-                            + " emitted a record after its task had ended, so that record is not written. Wait for your threads in cleanup,"
+                            + " emitted a record after its task had ended, so that record is lost. Wait for your threads in cleanup,"
                             + " and emit their results there.");
         }
         throw refusal;
     }
 
-    /** Tells the job's user of a record that is lost although the attempt has succeeded. Called at most once, on any thread. */
+    /** Fails the job for a record that has come after the attempt's success, or warns if the job has committed. Called at most once, on any thread. */
     protected void warnAfterEnd(String warning) {
         Warnings.give(warning);
     }

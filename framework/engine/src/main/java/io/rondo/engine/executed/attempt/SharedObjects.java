@@ -1,19 +1,20 @@
 package io.rondo.engine.executed.attempt;
 
+import io.rondo.base.lifecycle.BoundedWait;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.TaskStreams;
 import java.io.Closeable;
-import java.util.HashSet;
+import java.io.Flushable;
+import java.io.IOException;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 
 /** The tables and other objects that the attempts of a job share in one process. Closed when the job is over. Thread-safe. */
 public final class SharedObjects implements Closeable {
+    private static final long LOOK_MILLIS = 100;
+
     private final BroadcastTables tables = new BroadcastTables();
     private final TaskStreams streams = TaskStreams.ofNewJob();
 
@@ -22,10 +23,13 @@ public final class SharedObjects implements Closeable {
 
     private final Closer resources = new Closer();
 
-    /** Held while an object is made, so that there is one for each key. It guards {@link #unfinished}. */
-    private final Lock making = new ReentrantLock();
+    /** Who makes the objects that are not there yet. This map's monitor guards it and {@link #awaited}. */
+    private final Map<Object, Making> unfinished = new HashMap<>();
 
-    private final Set<Object> unfinished = new HashSet<>();
+    /** The key for which a thread waits. */
+    private final Map<Thread, Object> awaited = new HashMap<>();
+
+    private record Making(Thread thread, AttemptState attempt) {}
 
     private volatile boolean closed;
 
@@ -49,46 +53,85 @@ public final class SharedObjects implements Closeable {
         return (T) objects.get(key);
     }
 
+    /** The one object of this key, for a caller that is no task. */
+    public <T, E extends Exception> T get(Object key, Maker<T, E> maker) throws E, InterruptedException {
+        return get(key, maker, new AttemptState());
+    }
+
     /**
-     * The one object of this key, which the first caller makes.
-     *
-     * @param progress is called while another thread makes an object, so that the caller is not taken for hung
+     * The one object of this key, which the first caller makes. The others make progress as long as that caller does, so all meet
+     * their timeout if it is stuck. If it fails or is cancelled, the next one begins anew, since a cancelled thread may never return.
      */
-    public <T, E extends Exception> T get(Object key, Maker<T, E> maker, Runnable progress)
-            throws E, InterruptedException {
-        while (!objects.containsKey(key)) {
-            if (making.tryLock(100, TimeUnit.MILLISECONDS)) {
-                try {
-                    makeIfAbsent(key, maker);
-                } finally {
-                    making.unlock();
+    <T, E extends Exception> T get(Object key, Maker<T, E> maker, AttemptState caller) throws E, InterruptedException {
+        Making own = new Making(Thread.currentThread(), caller);
+        if (awaitTurn(key, own)) {
+            try {
+                make(key, maker);
+            } finally {
+                synchronized (unfinished) {
+                    unfinished.remove(key, own);
+                    unfinished.notifyAll();
                 }
-            } else {
-                progress.run();
             }
         }
         return find(key);
     }
 
-    private <E extends Exception> void makeIfAbsent(Object key, Maker<?, E> maker) throws E {
-        if (objects.containsKey(key)) {
-            return;
-        } else if (!unfinished.add(key)) {
-            throw new IllegalStateException("The function that makes the shared object " + key
-                    + " asks for that same object. Give each shared object a name of its own.");
-        }
-        try {
-            Object made = Objects.requireNonNull(
-                    maker.make(), () -> "The function that makes the shared object " + key + " has returned null.");
-            if (made instanceof AutoCloseable resource) {
-                resources.add(resource);
+    /** Returns false once the object is there, and true if the caller has to make it. */
+    private boolean awaitTurn(Object key, Making own) throws InterruptedException {
+        synchronized (unfinished) {
+            try {
+                awaited.put(own.thread(), key);
+                for (long seen = -1; !objects.containsKey(key); unfinished.wait(LOOK_MILLIS)) {
+                    Making other = unfinished.get(key);
+                    if (other == null || other.attempt().cancelled()) {
+                        own.attempt().checkCancelled();
+                        unfinished.put(key, own);
+                        return true;
+                    }
+                    refuseCycle(key);
+                    long steps = other.attempt().steps();
+                    boolean moves = steps != seen || BoundedWait.occupies(other.thread());
+                    if (own.attempt().cancelled() || (moves && other.attempt() != own.attempt())) {
+                        own.attempt().checkCancelled(); // which counts as a step
+                    }
+                    seen = steps;
+                }
+                return false;
+            } finally {
+                awaited.remove(own.thread());
             }
-            objects.put(key, made);
-        } finally {
-            unfinished.remove(key);
         }
+    }
+
+    /** The thread that closes a cycle of waits finds it before any other can look. */
+    private void refuseCycle(Object key) {
+        for (Making next = unfinished.get(key); next != null; next = unfinished.get(awaited.get(next.thread()))) {
+            if (next.thread() == Thread.currentThread()) {
+                throw new IllegalStateException("The function that makes the shared object " + key
+                        + " asks for that same object. Give each shared object a name of its own.");
+            }
+        }
+    }
+
+    private <E extends Exception> void make(Object key, Maker<?, E> maker) throws E {
+        Object made = Objects.requireNonNull(
+                maker.make(), () -> "The function that makes the shared object " + key + " has returned null.");
+        if (made instanceof AutoCloseable resource) {
+            resources.add(resource);
+        }
+        objects.putIfAbsent(key, made);
         if (closed) { // a cancelled attempt has outlived its job
             resources.close();
+        }
+    }
+
+    /** Flushes the program's objects, so that a task which has written to one does not rely on its {@code close} after the commit. */
+    void flush() throws IOException {
+        for (var named : objects.entrySet()) {
+            if (named.getKey() instanceof String && named.getValue() instanceof Flushable buffer) {
+                buffer.flush();
+            }
         }
     }
 

@@ -77,7 +77,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
     /** What an engine does after the last record: it keeps the map output, prepares the files, and {@linkplain #conclude concludes}. */
     @FunctionalInterface
     public interface Ending<R> {
-        R after(MapOutputBuilder output) throws IOException;
+        R after(MapOutputBuilder output) throws Exception;
     }
 
     public TaskAttempt(AttemptState attempt, AttemptTask task, AttemptJob job, AttemptHost host) {
@@ -158,10 +158,12 @@ public final class TaskAttempt implements TaskHost, Closeable {
      * Closes the user's objects and streams, and adds the task's warnings and notices to its otherwise complete counters. Throws if the
      * attempt must not succeed after all.
      */
-    public void conclude(Map<String, Long> counters) {
+    public void conclude(Map<String, Long> counters) throws Exception {
         driver.close();
         attempt.dropForeignInterrupt();
         attempt.checkThreads();
+        UserCode.call(attempt::checkThreads, plan().binding()::requireClosed);
+        UserCode.call(attempt::checkThreads, job.shared()::flush);
         streams.releaseAll();
         warnings.check(CountedWarnings.of(counters));
         if (context.wasAskedEarly() && CounterLimits.roomOfEngine(counters.keySet()) > 0) {

@@ -77,6 +77,9 @@ final class LocalRun implements AutoCloseable {
     /** By the indexes of the planning stages. */
     private final Map<Integer, byte[]> choices = new HashMap<>();
 
+    /** Their threads may have emitted since they ended. */
+    private final List<AttemptState> attempts = new ArrayList<>();
+
     private final BitSet skipped = new BitSet();
 
     /** Takes the records that a run writes. */
@@ -118,6 +121,7 @@ final class LocalRun implements AutoCloseable {
         withSinks(sinks -> {
             runTasks(0, null);
             sinks.prepare(receipts);
+            attempts.forEach(AttemptState::checkThreads);
             sinks.publish();
         });
         return new LocalEngine.Outcome(files, counters);
@@ -201,6 +205,7 @@ final class LocalRun implements AutoCloseable {
 
         void run(boolean counts) throws Exception {
             AttemptState state = new AttemptState();
+            attempts.add(state);
             try (memory;
                     TaskAttempt attempt = new TaskAttempt(state, task, common, this);
                     outputs) {
@@ -223,7 +228,7 @@ final class LocalRun implements AutoCloseable {
             }
         }
 
-        private MapOutputBuilder.Finished finish(TaskAttempt attempt, MapOutputBuilder output) throws IOException {
+        private MapOutputBuilder.Finished finish(TaskAttempt attempt, MapOutputBuilder output) throws Exception {
             MapOutputBuilder.Finished finished = resources.add(output.finish());
             receipts.add(outputs.prepare());
             attempt.conclude(attempt.counters());

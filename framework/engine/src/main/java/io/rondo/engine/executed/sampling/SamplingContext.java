@@ -104,7 +104,7 @@ final class SamplingContext implements TaskContext, AutoCloseable {
 
     @Override
     public <T> T shared(String name, Function1<TaskContext, T> make) throws Exception {
-        return shared.get(name, () -> make.apply(this), this::progress);
+        return shared.get(name, () -> make.apply(this));
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.analysis.ClockReads;
 import io.rondo.engine.planned.analysis.CopiedConstants;
+import io.rondo.engine.planned.analysis.EmittingThreads;
 import io.rondo.engine.planned.analysis.PlanEffects;
 import io.rondo.engine.planned.analysis.TaskCode;
 import io.rondo.engine.planned.io.PathConnector;
@@ -28,6 +29,7 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Decides how a program runs, locally or on a cluster: what is read by which task, how many reducers there are and
@@ -92,6 +95,7 @@ public final class JobPlanner {
 
         PlanEffects effects = stateful.effects();
         checkFiles(request.files());
+        EmittingThreads.refuse(effects);
         LostOrders.warn(plan);
         ClockReads.warn(request.program().program().getClass());
         CopiedConstants.refuse(plan, effects);
@@ -123,7 +127,7 @@ public final class JobPlanner {
                 graph,
                 inOrder(graph, ofTasks),
                 work.outputs(),
-                settings(plan, request.settings()),
+                settings(graph, stateful, request.settings()),
                 work.positions(),
                 work.replacedInputs(),
                 stateful.statefulness(),
@@ -199,13 +203,28 @@ public final class JobPlanner {
     }
 
     /** The program's own settings take precedence over those of the submitter. */
-    private static Map<String, String> settings(JobPlan plan, Map<String, String> given) {
+    private static Map<String, String> settings(StageGraph graph, StatefulSteps stateful, Map<String, String> given) {
+        JobPlan plan = graph.plan();
         Map<String, String> settings = new TreeMap<>(given);
+        String unspeculated = stagesWithState(graph, stateful);
+        if (!unspeculated.isEmpty() && !Boolean.parseBoolean(given.get(SettingKey.SPECULATION.key()))) {
+            settings.put(JobPlan.UNSPECULATED, unspeculated);
+        }
         settings.putAll(plan.fixed());
         if (!plan.speculation() || !PathConnector.allOf(plan).allMatch(PathConnector::allowsSpeculation)) {
             settings.put(SettingKey.SPECULATION.key(), "false");
         }
         return settings;
+    }
+
+    /** A second attempt of their tasks might repeat a side effect although nothing has failed. */
+    private static String stagesWithState(StageGraph graph, StatefulSteps stateful) {
+        BitSet steps = new BitSet();
+        stateful.statefulness().forEach(verdict -> steps.set(verdict.step().id(), !verdict.stateless()));
+        return graph.stages().stream()
+                .filter(stage -> graph.physical().nodesOf(stage).stream().anyMatch(node -> steps.get(node.step())))
+                .map(stage -> Integer.toString(stage.index()))
+                .collect(Collectors.joining(","));
     }
 
     /** Tasks open side files by their names, so these must differ. */

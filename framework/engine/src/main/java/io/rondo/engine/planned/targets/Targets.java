@@ -80,7 +80,7 @@ public final class Targets {
         // First, since finishing a dead run may commit its id, move a position and publish outputs.
         boolean recovered = recover(checks.locate(increments.uris()), ids.uris(), listener);
         // Before the inputs are looked at: those of a load that is done may be gone.
-        Evidence evidence = requireUncommitted(ids, Evidence.of(plan.runId(), incremental));
+        Evidence evidence = requireUncommitted(ids, Evidence.of(plan.runId(), incremental), warnings);
         // Before any listing, so that a commit after the listing cannot pass for one that the job has read.
         List<ReplacedInput> replaced = checks.replacedInputs();
         requireNews(evidence, listener, warnings);
@@ -115,16 +115,14 @@ public final class Targets {
         return listener.defined(plan, List.copyOf(all));
     }
 
-    /**
-     * Throws unless the job's id lets it run, and returns what is known then. Nothing checks the warning of a skipped run, so it
-     * fails none.
-     */
-    private Evidence requireUncommitted(RunIds ids, Evidence known) {
+    /** Throws unless the job's id lets it run, and returns what is known then. */
+    private Evidence requireUncommitted(RunIds ids, Evidence known, Warnings.Watch warnings) {
         Evidence evidence = scope == Scope.ALL ? ids.ask(known, settings) : known;
         LoadDecision decision = LoadDecision.of(evidence);
         if (decision.isDoneOrThrow()) {
             if (decision.doubtful()) {
                 Warnings.give(decision.reason());
+                warnings.check(List.of());
             }
             throw NothingNew.committed(
                     plan.name(), decision.doubtful() ? "The job does not run again." : decision.reason());

@@ -62,6 +62,9 @@ public record JobPlan(
     /** The setting with the refusal of a job whose target is taken, unless a run with its id has written that. */
     public static final String TAKEN = "rondo.taken";
 
+    /** The setting with the indexes of the stages whose tasks get no speculative attempt, with commas. */
+    public static final String UNSPECULATED = "rondo.unspeculated-stages";
+
     /** The setting of a test's run in which reducers get their values as the mappers have emitted them. */
     public static final String WITHOUT_COMBINERS = "rondo.without-combiners";
 

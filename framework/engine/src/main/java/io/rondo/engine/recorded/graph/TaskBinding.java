@@ -5,7 +5,6 @@ import io.rondo.api.Lookup;
 import io.rondo.api.Mapper;
 import io.rondo.api.Reducer;
 import io.rondo.api.TaskContext;
-import io.rondo.base.lifecycle.Closer;
 import io.rondo.engine.data.bytecode.FieldCode;
 import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.recorded.aggregate.Spills;
@@ -15,16 +14,26 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Connects the counters and lookups that a program's lambdas have captured with the task that runs them. */
 public final class TaskBinding {
+    private static final Logger LOG = LoggerFactory.getLogger(TaskBinding.class);
+
     private final Map<Integer, BoundTable> tables = new HashMap<>();
     private final Map<Integer, RefusingSink.Judge> judges = new HashMap<>();
     private final Spills spills = new Spills();
 
     /** This object's monitor guards it, since lent threads make mappers too. */
     private final List<AutoCloseable> open = new ArrayList<>();
+
+    private final AtomicReference<Exception> closeFailure = new AtomicReference<>();
+
+    /** This one, unless it belongs to a lent thread. */
+    private TaskBinding ofTask = this;
 
     private TaskContext context;
     private Thread thread;
@@ -38,33 +47,42 @@ public final class TaskBinding {
     /** Binds a lent thread's own definition of the program to the tables of the task's definition. */
     public void bindLike(TaskBinding ofTask, TaskContext task) {
         context = task;
+        this.ofTask = ofTask;
         thread = ofTask.thread;
         tables.putAll(ofTask.tables);
     }
 
-    /**
-     * Notes a mapper, reducer or combiner for {@link #end}. One that serves several steps is closed once. One that would close
-     * a static field is left open, since other tasks may need that field.
-     */
+    /** Notes a mapper, reducer or combiner for {@link #end}. One that serves several steps is closed once. */
     public synchronized void closeAtEnd(AutoCloseable code) {
-        if (open.stream().noneMatch(other -> other == code) && !FieldCode.closesStaticField(code.getClass())) {
+        if (open.stream().noneMatch(other -> other == code)) {
             open.add(code);
         }
     }
 
     /**
-     * Closes the user's objects. A failure is only logged, so that it neither hides an earlier one nor fails a finished task.
+     * Closes all of the user's objects, beginning with the last, and keeps what they throw for {@link #requireClosed}. It must not hide an
+     * earlier failure.
      *
      * @param cleanedUp whether all cleanups have run; an object whose cleanup closes it is then left alone
      */
     public synchronized void end(boolean cleanedUp) {
-        try (Closer closer = new Closer()) {
-            for (AutoCloseable code : open) {
+        while (!open.isEmpty()) {
+            AutoCloseable code = open.remove(open.size() - 1);
+            try {
                 if (!(cleanedUp && closesItself(code))) {
-                    closer.add(code);
+                    code.close();
                 }
+            } catch (Exception e) {
+                LOG.warn("{} failed to close: {}", code.getClass().getSimpleName(), e.toString());
+                ofTask.closeFailure.compareAndSet(null, e);
             }
-            open.clear();
+        }
+    }
+
+    /** Throws the first exception of a {@code close}, also of an object that a lent thread has used. */
+    public void requireClosed() throws Exception {
+        if (closeFailure.get() != null) {
+            throw closeFailure.get();
         }
     }
 

@@ -11,6 +11,7 @@ import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.planned.io.Passwords;
 import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.engine.planned.stage.JobLimits;
+import io.rondo.engine.recorded.graph.JobPlan;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +116,9 @@ public record JobSubmission(
      * process, the value names the loan of that one's class loader.
      */
     public static final String HADOOP_JOB = "rondo.hadoop-job";
+
+    /** Each attempt of a Hadoop job with this setting gets a new copy of its classes, since its code may change their static fields. */
+    public static final String FRESH_CLASSES = "rondo.fresh-classes";
 
     /** The tasks of a Hadoop job with this setting get no copies of its classes, and a process runs one at a time. */
     public static final String TASKS_TAKE_TURNS = "rondo.tasks-take-turns";
@@ -259,6 +263,13 @@ public record JobSubmission(
     public boolean speculation() {
         SettingKey key = SettingKey.SPECULATION;
         return Boolean.parseBoolean(settings.getOrDefault(key.key(), key.defaultValue()));
+    }
+
+    /** Whether the slow tasks of a stage may get a speculative attempt. */
+    public boolean speculates(int stage) {
+        return speculation()
+                && !List.of(settings.getOrDefault(JobPlan.UNSPECULATED, "").split(",", -1))
+                        .contains(Integer.toString(stage));
     }
 
     /** Whether each attempt of a task runs in a process of its own. */

@@ -1,9 +1,6 @@
 package io.rondo.jobmaster.server.core;
 
-import io.rondo.base.config.SettingKey;
-import io.rondo.base.config.Settings;
-import io.rondo.base.error.RondoException;
-import io.rondo.base.log.Warnings;
+import io.rondo.base.error.ErrorKind;
 import io.rondo.engine.recorded.CountedWarnings;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
@@ -13,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The warning about a record that a thread has emitted after its attempt. Clients find warnings among a job's counters, but those must
+ * A record that a thread emits after its attempt fails the job. After the decision, only a warning is left. Clients find warnings among a job's counters, but those must
  * not change during the commit. So the job keeps this warning at the end of its note, and its status shows it as counters.
  */
 final class LateRecords {
@@ -29,21 +26,15 @@ final class LateRecords {
                         job.id(), job.current().note() + MARK + TextLimits.shortened(late.warning())));
     }
 
-    /** Empty unless the job is to fail on warnings. */
-    static Optional<Failure> failure(Job job, Report.LateRecord late) {
-        if (!Settings.ofJob(SettingKey.FAIL_ON_WARNING, job.submission().settings())
-                .flag(SettingKey.FAIL_ON_WARNING)) {
-            return Optional.empty();
-        }
-        RondoException stopped = Warnings.failure(late.warning());
-        return Optional.of(new Failure(
-                stopped.kind().name(),
-                stopped.code(),
-                stopped.getMessage(),
+    static Failure failure(Report.LateRecord late) {
+        return new Failure(
+                ErrorKind.USER.name(),
+                "emitted-elsewhere",
+                late.warning(),
                 "",
                 late.attempt().toString(),
                 "",
-                ""));
+                "");
     }
 
     private static boolean hasWarning(Job job) {

@@ -121,8 +121,10 @@ final class ReportHandler {
     }
 
     private void lateRecord(Job job, Report.LateRecord late) {
-        LateRecords.note(job, late).ifPresent(records::add);
-        LateRecords.failure(job, late).ifPresent(failure -> abort(job, failure));
+        if (job.state() != JobState.RUNNING) { // the abort may come too late
+            LateRecords.note(job, late).ifPresent(records::add);
+        }
+        abort(job, LateRecords.failure(late));
     }
 
     private void planned(Task task, Report.Planned planned) {

@@ -52,10 +52,11 @@ final class Stragglers {
 
     /** Tasks that wait for their inputs are not slow. */
     private Optional<AttemptId> find(Job job, Predicate<Speculation.Running> eligible, long now) {
-        if (job.state() != JobState.RUNNING || !job.submission().speculation()) {
+        if (job.state() != JobState.RUNNING) {
             return Optional.empty();
         }
         return job.schedule().all(Readiness.READY).stream()
+                .filter(stage -> job.submission().speculates(stage.number()))
                 .filter(stage -> RunningLimit.room(job, stage.kind()) > 0)
                 .flatMap(stage -> find(job, stage.number(), eligible, now).stream())
                 .findFirst();

@@ -20,6 +20,7 @@ import io.rondo.base.wire.Wire;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.engine.recorded.CountedWarnings;
 import io.rondo.engine.recorded.CounterNames;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.FailureText;
 import io.rondo.jobmaster.client.profile.Diagnosis;
 import io.rondo.jobmaster.client.profile.Finding;
@@ -109,10 +110,22 @@ class JobCoreTest {
     }
 
     @Test
-    void aLateRecordWarnsDuringTheCommitAndOutlastsItsLeader() {
+    void aLateRecordFailsAnUndecidedJob() {
         String job = driver.submit(1, 0, "rondo:/out");
         driver.join("w");
         driver.report("w", prepared(map(job, 0, 0)));
+        driver.report("w", new Report.LateRecord(map(job, 0, 0), "A record is lost."));
+        assertEquals("emitted-elsewhere", driver.status(job).failure().code());
+        assertEquals(false, driver.journal.decision(job).orElseThrow());
+    }
+
+    @Test
+    void aLateRecordWarnsAfterTheDecisionAndOutlastsItsLeader() {
+        String job = driver.submit(1, 0, "rondo:/out");
+        driver.join("w");
+        driver.report("w", prepared(map(job, 0, 0)));
+        driver.send(new JobCommand.StoreDone(job, OutputStep.PREPARED));
+        driver.send(new JobCommand.DecisionKnown(job, true));
         driver.report("w", new Report.LateRecord(map(job, 0, 0), "A record is lost."));
         driver.changeLeader();
         assertEquals(
@@ -542,7 +555,10 @@ class JobCoreTest {
 
     /** Submits a job with four maps on w and v. All are done but the last, which w has run for a minute. */
     private String submitWithASlowMap(String output) {
-        String job = driver.submit(4, 0, output);
+        return withASlowMap(driver.submit(4, 0, output));
+    }
+
+    private String withASlowMap(String job) {
         driver.join("w");
         driver.join("v");
         driver.pass(1_000);
@@ -573,6 +589,23 @@ class JobCoreTest {
         driver.report("w", prepared(first));
         assertEquals(
                 Attempt.State.CANCELLED, driver.core.job(job).attempt(first).state());
+    }
+
+    @Test
+    void aSlowTaskWithStateIsWaitedFor() {
+        JobSubmission plain = CoreDriver.submission(4, 0, "rondo:/out");
+        withASlowMap(driver.submit(new JobSubmission(
+                plain.submission(),
+                "n",
+                "u",
+                plain.code(),
+                plain.fingerprint(),
+                plain.jobFile(),
+                4,
+                0,
+                plain.outputs(),
+                Map.of(JobPlan.UNSPECULATED, "0"))));
+        assertEquals(List.of(), driver.poll("v"));
     }
 
     @Test
