@@ -81,6 +81,23 @@ public final class StaticJobs {
         }
     }
 
+    /** Reads what the job sets for the JVM of its tasks. */
+    public static final class AsksItsJvm {
+        private AsksItsJvm() {}
+
+        static final class Map extends Lines {
+            @Override
+            String valueOf(String line) {
+                return System.getProperty("test.day") + System.getenv("TEST_DAY");
+            }
+        }
+
+        public static void main(Job job, String key, String value) throws Exception {
+            job.getConfiguration().set(key, value);
+            run(job, Map.class);
+        }
+    }
+
     /** It only reads its constant, as a word count does. */
     public static final class Constant {
         private Constant() {}

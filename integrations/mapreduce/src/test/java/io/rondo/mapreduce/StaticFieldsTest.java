@@ -2,6 +2,7 @@ package io.rondo.mapreduce;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tasks that run side by side have static fields of their own, and programs that need one set of them get that. */
 class StaticFieldsTest {
@@ -76,6 +79,15 @@ class StaticFieldsTest {
         assertEquals(List.of("a\t1", "b\t1"), lines(StaticJobs.Numbering::main));
         assertTrue(staticsOf(StaticJobs.ReusedText.class).mayChangeInTasks());
         assertFalse(staticsOf(StaticJobs.Constant.class).mayChangeInTasks());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mapreduce.map.java.opts,-Dtest.day=1,test.day", "mapreduce.map.env,TEST_DAY=1,TEST_DAY"})
+    void aJobIsRefusedIfItsTasksWouldLackWhatItSetsAndReads(String key, String value, String name) {
+        String refusal = assertThrows(
+                        IOException.class, () -> lines(job -> StaticJobs.AsksItsJvm.main(job, key, value)))
+                .getMessage();
+        assertTrue(refusal.contains(name) && refusal.contains("--accept tasks-lack-value"), refusal);
     }
 
     @Test

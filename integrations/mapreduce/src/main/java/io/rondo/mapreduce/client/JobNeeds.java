@@ -1,7 +1,10 @@
 package io.rondo.mapreduce.client;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.error.Finding;
 import io.rondo.base.lifecycle.Debugger;
+import io.rondo.base.log.Warnings;
 import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.engine.planned.classloading.Organisations;
 import io.rondo.mapreduce.classes.DirectWrites;
@@ -33,6 +36,11 @@ final class JobNeeds {
     private static final Pattern CLASS_NAME =
             Pattern.compile("(?=.{1,300}$)\\p{javaJavaIdentifierStart}[\\p{javaJavaIdentifierPart}.]*");
 
+    private static final Pattern READS_VARIABLE = Pattern.compile("java\\.lang\\.System\\.getenv");
+    private static final Pattern READS_PROPERTY = Pattern.compile(
+            "java\\.lang\\.(System\\.getPropert(y|ies)|Boolean\\.getBoolean|Integer\\.getInteger|Long\\.getLong)");
+    private static final Pattern JVM_DEFAULTS = Pattern.compile("user\\.(timezone|language|country)|file\\.encoding");
+
     private final Configuration conf;
     private final ProgramCode code;
 
@@ -62,9 +70,22 @@ final class JobNeeds {
         return new SharedStatics(code).mayChangeInTasks();
     }
 
-    /** A call in the tasks' own code of a method whose full name matches, as a clause. */
-    Optional<String> callInTasks(Pattern callees) {
-        return code.ownCallInTasks(callees);
+    /** Refuses a job whose code reads properties, if tasks lack any that it sets. Any library may use the zone and the like. */
+    void requireProperties(List<String> lacked) {
+        if (lacked.stream().anyMatch(JVM_DEFAULTS.asMatchPredicate())
+                || (!lacked.isEmpty() && code.ownCallInTasks(READS_PROPERTY).isPresent())) {
+            Warnings.refuse(
+                    Finding.TASKS_LACK_VALUE,
+                    "The job sets the property " + String.join(", ", lacked)
+                            + " for its tasks, but they run in this JVM, which lacks"
+                            + " that value. Give it in RONDO_JAVA_OPTS, or add -D " + SettingKey.JVM_PER_TASK.key()
+                            + "=true before the jar.");
+        }
+    }
+
+    /** Whether the tasks' own code asks for variables of the environment. */
+    boolean readsVariables() {
+        return code.ownCallInTasks(READS_VARIABLE).isPresent();
     }
 
     /** For a job whose tasks run in other processes. */

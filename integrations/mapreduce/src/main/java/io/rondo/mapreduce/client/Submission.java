@@ -4,6 +4,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.SaveMode;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.error.Finding;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.client.engine.Engine;
@@ -161,7 +162,7 @@ final class Submission {
         try (Warnings.Watch warnings = Warnings.watch(Sessions.settings(conf).jobSettings())) {
             Engine.PreparedJob prepared = prepare(job, loan == null ? "" : loan.name());
             CommitPlan.of(job).warning().ifPresent(this::warn);
-            TaskVariables.warning(conf).ifPresent(this::warn);
+
             warnings.check(logged);
             FollowedJob followed =
                     session.start(job.id(), conf.get(MRJobConfig.JOB_NAME, ""), job.confFile(), prepared, release);
@@ -193,11 +194,20 @@ final class Submission {
         JobClassPath.Jars jars = classPath.staged(job.directory());
         try (URLClassLoader loader = SubmitterClasses.extended(classPath.loader(), jars.jobJars(), jars.libraries())) {
             Map<String, String> translated = settings();
-            new TaskOptions(conf, this::warn).addTo(translated, sharesClasses);
+            JobNeeds needs = new JobNeeds(conf, loader);
+            TaskOptions options = new TaskOptions(conf, this::warn);
+            if (sharesClasses) {
+                needs.requireProperties(options.propertiesLackedHere());
+            }
+            options.addTo(translated, sharesClasses);
+            TaskVariables.lack(conf, session.embedded() ? System.getenv().keySet() : Set.of())
+                    .ifPresent(
+                            needs.readsVariables()
+                                    ? lack -> Warnings.refuse(Finding.TASKS_LACK_VALUE, lack)
+                                    : this::warn);
             Optional<String> ofReduces = Optional.ofNullable(translated.remove(TaskRequests.REDUCE_JAVA_OPTIONS));
             Settings given = Settings.of(translated);
             boolean ownProcesses = given.flag(SettingKey.JVM_PER_TASK);
-            JobNeeds needs = new JobNeeds(conf, loader);
             Optional<String> need = ownProcesses ? Optional.empty() : needs.sharedClasses(sharesClasses);
             if (!sharesClasses) {
                 needs.warnOfDriversFields();
@@ -215,7 +225,7 @@ final class Submission {
                     SaveMode.ERROR_IF_EXISTS);
             Map<String, String> settings = new HashMap<>(plain.settings());
             settings.put(JobSubmission.HADOOP_JOB, loan);
-            ofReduces.ifPresent(options -> settings.put(TaskRequests.REDUCE_JAVA_OPTIONS, options));
+            ofReduces.ifPresent(words -> settings.put(TaskRequests.REDUCE_JAVA_OPTIONS, words));
             if (LibraryOrder.of(conf) != LibraryOrder.USUAL) {
                 settings.put(LibraryOrder.KEY, LibraryOrder.of(conf).value());
             }

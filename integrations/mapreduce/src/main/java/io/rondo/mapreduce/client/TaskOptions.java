@@ -97,15 +97,28 @@ final class TaskOptions {
                 Stream.concat(Stream.of(TOLERANCE), options.stream()).toList());
     }
 
+    /** The names of the properties that the job sets for its tasks, and that have another value in this JVM. */
+    List<String> propertiesLackedHere() {
+        return ownKeys()
+                .flatMap(own -> meant(own).stream())
+                .filter(option -> option.startsWith("-D") && option.length() > 2)
+                .map(option -> (option.substring(2) + (option.contains("=") ? "" : "=")).split("=", 2))
+                .filter(pair -> !pair[0].isEmpty() && !pair[1].equals(System.getProperty(pair[0])))
+                .map(pair -> pair[0])
+                .distinct()
+                .toList();
+    }
+
+    /** The keys of the options of maps and reduces, unless the site has set them. */
+    private Stream<String> ownKeys() {
+        return Stream.of(MRJobConfig.MAP_JAVA_OPTS, MRJobConfig.REDUCE_JAVA_OPTS)
+                .limit(reduces ? 2 : 1)
+                .filter(own -> !HadoopSettings.isOfSite(conf, keyOf(own)));
+    }
+
     private void warnOfIgnored() {
         Set<String> keys = new TreeSet<>();
-        for (String own : reduces
-                ? List.of(MRJobConfig.MAP_JAVA_OPTS, MRJobConfig.REDUCE_JAVA_OPTS)
-                : List.of(MRJobConfig.MAP_JAVA_OPTS)) {
-            if (!HadoopSettings.isOfSite(conf, keyOf(own)) && !meant(own).isEmpty()) {
-                keys.add(keyOf(own));
-            }
-        }
+        ownKeys().filter(own -> !meant(own).isEmpty()).forEach(own -> keys.add(keyOf(own)));
         if (!keys.isEmpty()) {
             warnings.accept("Tasks run in this JVM, as on Hadoop's local runner, so they do not get the options in "
                     + String.join(" and ", keys) + ". Give those in RONDO_JAVA_OPTS, or add -D "

@@ -22,14 +22,18 @@ final class TaskVariables {
 
     private TaskVariables() {}
 
-    /** Names no value, which may be a secret. */
-    static Optional<String> warning(Configuration conf) {
+    /**
+     * Names no value, which may be a secret.
+     *
+     * @param inherited the names of the variables that tasks have anyway
+     */
+    static Optional<String> lack(Configuration conf, Set<String> inherited) {
         List<String> lost = new ArrayList<>();
         if (conf.get("stream.map.streamprocessor") == null) {
-            lost.addAll(described(conf, MRJobConfig.MAP_ENV));
+            lost.addAll(described(conf, MRJobConfig.MAP_ENV, inherited));
         }
         if (conf.get("stream.reduce.streamprocessor") == null && conf.getInt(MRJobConfig.NUM_REDUCES, 1) > 0) {
-            lost.addAll(described(conf, MRJobConfig.REDUCE_ENV));
+            lost.addAll(described(conf, MRJobConfig.REDUCE_ENV, inherited));
         }
         return lost.isEmpty()
                 ? Optional.empty()
@@ -38,11 +42,12 @@ final class TaskVariables {
                         + ". Pass the values as properties with -D, or set them where the tasks' JVM starts.");
     }
 
-    private static List<String> described(Configuration conf, String key) {
+    private static List<String> described(Configuration conf, String key, Set<String> inherited) {
         String list = conf.getRaw(key) == null && conf.getRaw(OF_BOTH) != null ? OF_BOTH : key;
         Set<String> names = new TreeSet<>(conf.getPropsWithPrefix(key + ".").keySet());
         NAME_IN_LIST.matcher(conf.get(list, "")).results().forEach(name -> names.add(name.group(1)));
         names.remove(FOR_YARN);
+        names.removeAll(inherited);
         return names.stream().map(name -> name + " of " + list).toList();
     }
 }

@@ -3,6 +3,7 @@ package io.rondo.mapreduce.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Map;
+import java.util.Set;
 import org.apache.hadoop.conf.Configuration;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +11,7 @@ class TaskVariablesTest {
     private static String lost(Map<String, String> properties) {
         Configuration conf = new Configuration(false);
         properties.forEach(conf::set);
-        return TaskVariables.warning(conf)
+        return TaskVariables.lack(conf, Set.of())
                 .map(line -> line.replaceAll(".* lacks |\\. Pass .*", ""))
                 .orElse("");
     }

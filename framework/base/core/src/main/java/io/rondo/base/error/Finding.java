@@ -13,6 +13,8 @@ public enum Finding {
     CLOSES_STATIC_FIELD,
     /** All rows of an input, or all for a table, are rejects. */
     INPUT_ALL_BAD,
+    /** The job's code reads a variable, a property or the like that its tasks will not have. */
+    TASKS_LACK_VALUE,
     ;
 
     /** The code of the error, and the word for {@code --accept}, such as {@code input-all-bad}. */
