@@ -349,15 +349,19 @@ class RejectsTest {
         assertThrows(RuntimeException.class, () -> parsing("wrapped\n", any, RuntimeException.class));
         assertEquals(
                 2,
-                parsing("wrapped\nown\n", any, RuntimeException.class, EOFException.class)
+                parsing("1\nwrapped\nown\n", any, RuntimeException.class, EOFException.class)
                         .counters()
                         .get(COUNTER));
         assertEquals(
                 1,
-                parsing("own\n", any, IllegalArgumentException.class).counters().get(COUNTER));
+                parsing("1\nown\n", any, IllegalArgumentException.class)
+                        .counters()
+                        .get(COUNTER));
         assertEquals(
                 2,
-                parsing("io\nunchecked\n", any, EOFException.class).counters().get(COUNTER));
+                parsing("1\nio\nunchecked\n", any, EOFException.class)
+                        .counters()
+                        .get(COUNTER));
         assertThrows(RondoException.class, () -> parsing("#\n#\n1\nx\n", RejectLimit.ofShare(0.4), Exception.class));
     }
 

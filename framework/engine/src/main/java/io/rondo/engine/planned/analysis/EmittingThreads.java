@@ -8,6 +8,8 @@ import io.rondo.engine.planned.analysis.code.Callee;
 import io.rondo.engine.planned.analysis.code.Members;
 import io.rondo.engine.planned.analysis.code.UnknownCode;
 import io.rondo.engine.planned.analysis.code.ValueUses;
+import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.graph.Step;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -45,11 +47,19 @@ public final class EmittingThreads {
     }
 
     /** Throws USER {@code emitted-elsewhere}. */
-    public static void refuse(PlanEffects effects) {
-        EmittingThreads threads = new EmittingThreads(effects.ownMethods());
-        for (Callee method : threads.own) {
+    public static void refuse(JobPlan plan, PlanEffects effects) {
+        for (Step step : plan.neededSteps()) {
+            new EmittingThreads(effects.ownMethods(step))
+                    .refuse(effects.of(step).functions());
+        }
+    }
+
+    private void refuse(Collection<?> functions) {
+        for (Callee method : own) {
             for (AbstractInsnNode instruction : method.code().instructions) {
-                if (instruction instanceof MethodInsnNode call && threads.emitsElsewhere(method, call)) {
+                if (instruction instanceof MethodInsnNode call
+                        && emitsElsewhere(method, call)
+                        && functions.stream().allMatch(EmittingThreads::hasKnownBody)) {
                     String place = ClassFile.of(method.owner())
                             .flatMap(file -> file.lineOf(method.code(), call))
                             .orElse(method.owner().getName());
@@ -60,6 +70,12 @@ public final class EmittingThreads {
                 }
             }
         }
+    }
+
+    /** The code that was found for any other lambda may be that of its neighbour. */
+    private static boolean hasKnownBody(Object function) {
+        return !function.getClass().isHidden()
+                || LambdaBody.of(function, List.of()).size() == 1;
     }
 
     private boolean emitsElsewhere(Callee method, MethodInsnNode call) {

@@ -74,12 +74,14 @@ public final class PlanEffects {
 
     /** The program's own methods that the steps may run. */
     List<Callee> ownMethods() {
-        List<Callee> methods = new ArrayList<>();
-        for (Step step : plan.neededSteps()) {
-            withCallbacks(step);
-            methods.addAll(codes.get(step.id()).ownMethods());
-        }
-        return methods;
+        return plan.neededSteps().stream()
+                .flatMap(step -> ownMethods(step).stream())
+                .toList();
+    }
+
+    List<Callee> ownMethods(Step step) {
+        withCallbacks(step);
+        return codes.get(step.id()).ownMethods();
     }
 
     private List<DataType> rowsOf(Step step) {

@@ -95,7 +95,7 @@ public final class JobPlanner {
 
         PlanEffects effects = stateful.effects();
         checkFiles(request.files());
-        EmittingThreads.refuse(effects);
+        EmittingThreads.refuse(plan, effects);
         LostOrders.warn(plan);
         ClockReads.warn(request.program().program().getClass());
         CopiedConstants.refuse(plan, effects);
