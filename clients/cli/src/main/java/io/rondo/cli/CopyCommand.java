@@ -345,7 +345,6 @@ public final class CopyCommand extends Command {
         ExitCode exit = ExitCode.SUCCEEDED;
         try {
             job.submit().await();
-            engine.warnOfOutputsThatEndHere();
         } catch (JobFailed e) {
             JobStatus failed = engine.endOf(e);
             exit = JobReport.exitCode(failed);

@@ -1,5 +1,6 @@
 package io.rondo.cli;
 
+import io.rondo.base.error.Finding;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.Terminal;
@@ -40,6 +41,7 @@ final class ReportingEngine extends ForwardingEngine {
     private final Set<String> temporary = ConcurrentHashMap.newKeySet();
     private final List<Ended> ended = new ArrayList<>();
     private boolean printsEndings = true;
+    private volatile boolean runsWorkflow;
 
     ReportingEngine(Engine engine, JobShutdownHook hook, boolean quiet, boolean onCluster) {
         super(engine);
@@ -66,6 +68,9 @@ final class ReportingEngine extends ForwardingEngine {
                 .filter(output -> !temporary.contains(parent(output.uri())))
                 .filter(output -> !output.name().startsWith(RunIds.OUTPUT))
                 .toList();
+        if (!runsWorkflow) {
+            refuseVanishing(lasting, request.settings());
+        }
         return new PreparedJob(prepared.outputs(), () -> {
             String job = hook.start(prepared);
             running.put(
@@ -134,16 +139,40 @@ final class ReportingEngine extends ForwardingEngine {
         printsEndings = false;
     }
 
-    void warnOfOutputsThatEndHere() {
-        if (!onCluster) {
-            ended().stream()
-                    .flatMap(job -> job.outputs().stream())
-                    .filter(OutputTarget::inStore)
-                    .forEach(
-                            output -> Warnings.give(
-                                    "The output " + output.uri()
-                                            + " ends with this process, since no cluster was named. Give --cluster, or a path on this machine."));
+    /** For a workflow, whose later jobs may read what the earlier ones write to the store. */
+    void allowIntermediateOutputs() {
+        runsWorkflow = true;
+    }
+
+    /**
+     * Looks at the outputs of a workflow's last job, which no job has read. If the workflow has committed other outputs, they may be all
+     * that it is for.
+     */
+    void checkLastOutputs() {
+        List<Ended> jobs = ended();
+        List<OutputTarget> last = jobs.isEmpty() ? List.of() : lastEnded().outputs();
+        if (jobs.stream().flatMap(job -> job.outputs().stream()).allMatch(OutputTarget::inStore)) {
+            refuseVanishing(last, settings().jobSettings());
+        } else {
+            vanishing(last).forEach(Warnings::give);
         }
+    }
+
+    private void refuseVanishing(List<OutputTarget> outputs, Map<String, String> settings) {
+        for (String message : vanishing(outputs)) {
+            Warnings.Watch accepting = Warnings.watch(settings);
+            try (accepting) {
+                Warnings.refuse(Finding.VANISHING_OUTPUT, message);
+            }
+        }
+    }
+
+    private List<String> vanishing(List<OutputTarget> outputs) {
+        return outputs.stream()
+                .filter(output -> !onCluster && output.inStore())
+                .map(output -> "The output " + output.uri() + " ends with this process, since no cluster was named."
+                        + " Give --cluster, or a path on this machine.")
+                .toList();
     }
 
     /** In the order of their ends. */

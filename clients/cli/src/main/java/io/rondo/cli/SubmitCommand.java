@@ -589,7 +589,6 @@ public final class SubmitCommand extends Command {
                 return exit;
             }
             JobResult result = job.await();
-            run.engine().warnOfOutputsThatEndHere();
             boolean sifted = result.nothingNew() || result.counters().containsKey(CounterNames.REJECTED_ROWS);
             if (!sifted && run.line().hasOption("rejects")) {
                 Warnings.notice("--rejects had no effect: the job reads no rows of CSV, JSON, Avro or Parquet.");

@@ -30,7 +30,9 @@ record WorkflowEnd(JobState state, ExitCode exit, Failure failure, String text) 
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(workflow.getClass().getClassLoader());
         try {
+            engine.allowIntermediateOutputs();
             jobs.runWorkflow(workflow, arguments);
+            engine.checkLastOutputs();
             int count = engine.ended().size();
             return new WorkflowEnd(
                     JobState.SUCCEEDED,

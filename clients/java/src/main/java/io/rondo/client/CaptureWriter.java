@@ -3,6 +3,7 @@ package io.rondo.client;
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.CollectionKind;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Properties;
 import io.rondo.plan.bytes.ByteOutput;
@@ -92,6 +93,8 @@ final class CaptureWriter {
             begin(CaptureKind.ARRAY);
             writeClass(array.getClass().getComponentType());
             writeAll(array);
+        } else if ((value instanceof Collection || value instanceof Map) && needsItsClass(value)) {
+            writeWithCodec(value);
         } else if (value instanceof Collection<?> collection) {
             writeCollection(collection);
         } else if (value instanceof Map<?, ?> map) {
@@ -150,12 +153,22 @@ final class CaptureWriter {
     private void writeRecord(Object value) throws IOException {
         begin(CaptureKind.RECORD);
         writeClass(value.getClass());
-        List<Properties.Property> all =
-                Properties.of(value.getClass()).orElseThrow().all();
+        Properties properties = Properties.of(value.getClass()).orElseThrow();
+        properties.requireRebuildable(value);
+        List<Properties.Property> all = properties.all();
         out.writeInt(all.size());
         for (Properties.Property component : all) {
             write(component.of(value));
         }
+    }
+
+    /** Whether a plain collection with the same elements would answer otherwise. */
+    private static boolean needsItsClass(Object container) {
+        if (container instanceof java.util.Properties properties
+                && !properties.keySet().containsAll(properties.stringPropertyNames())) {
+            return true;
+        }
+        return CollectionKind.hasOwnRules(container);
     }
 
     private void writeCollection(Collection<?> collection) throws IOException {

@@ -6,6 +6,7 @@ import io.rondo.api.Program;
 import io.rondo.api.SaveMode;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.storage.BucketLayout;
+import io.rondo.engine.planned.analysis.NamedParameters;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import java.lang.ref.Reference;
@@ -179,6 +180,7 @@ class JobRunner implements Jobs {
                     new IllegalPlan("A run id is committed with one job, and a workflow has several. Pass the id as an"
                             + " argument, and call runId with an id of its own for each job that writes results."));
         }
+        NamedParameters.refuseUnknown(workflow.getClass(), List.of(args));
         TemporaryOutputs own = connection.openOutputs(true);
         try {
             workflow.run(new JobRunner(connection, own, options), new Args(List.of(args)));

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -137,6 +138,24 @@ class CaptureTest {
         Map<String, Integer> map = Collections.unmodifiableMap(sorted);
         Set<String> set = map.keySet();
         assertEquals(List.of(true, true), copied(() -> List.of(map.containsKey("A"), set.contains("A"))));
+    }
+
+    static final class Lenient extends HashMap<String, Integer> {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public Integer get(Object key) {
+            return getOrDefault(key, 7);
+        }
+    }
+
+    @Test
+    void aCollectionKeepsItsRulesAndItsDefaults() throws IOException {
+        Properties defaults = new Properties();
+        defaults.setProperty("a", "default");
+        Properties properties = new Properties(defaults);
+        Map<String, Integer> map = new Lenient();
+        assertEquals(List.of("default", 7), copied(() -> List.of(properties.getProperty("a"), map.get("a"))));
     }
 
     @Test

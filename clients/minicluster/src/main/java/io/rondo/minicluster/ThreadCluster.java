@@ -1,7 +1,6 @@
 package io.rondo.minicluster;
 
 import io.rondo.api.Internal;
-import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.disk.DataDirectory;
 import io.rondo.base.error.RondoException;
@@ -76,7 +75,7 @@ public final class ThreadCluster implements AutoCloseable {
     }
 
     private static int keptPort(MiniClusterSettings shape) {
-        Path file = (shape.temporary() ? RunningMiniclusters.directory() : shape.data()).resolve("ports.properties");
+        Path file = shape.data().resolve("ports.properties");
         try {
             return new PortAssignments(file).reserve("master-0");
         } catch (IOException | IllegalArgumentException e) {

@@ -51,7 +51,7 @@ public record Args(List<String> words) {
 
     /**
      * The value of a required parameter, which is given as {@code --name=value}. For a boolean, {@code --name} means true.
-     * If a program reads named parameters, an unknown one is refused. A workflow does not notice unknown ones.
+     * If a program reads named parameters, an unknown one is refused. So it is for a workflow whose names are constants.
      *
      * @param type String, Boolean, Integer, Long, Double, BigDecimal, LocalDate, YearMonth, Instant, Duration, ZoneId or an enum
      * @throws IllegalPlan if the parameter is missing, repeated or not of the type, with a usage message

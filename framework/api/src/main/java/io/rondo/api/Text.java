@@ -59,12 +59,13 @@ public final class Text {
         return new Input<>(List.of(paths), new TextFiles(), String.class, String.class);
     }
 
-    /** Lines {@code key TAB value}. A key or value that is null is left out together with the tab. */
+    /** Lines {@code key TAB value}. A key or value that is null is left out together with the tab.
+     * A line break in a record with a key fails the job. */
     public static Output<Object, Object> table(String path) {
         return new Output<>(path, new TextTable<>());
     }
 
-    /** Lines of the values alone. */
+    /** Lines of the values alone. A value with line breaks takes several lines. */
     public static Output<Object, Object> values(String path) {
         return new Output<>(path, new TextValues<>());
     }

@@ -167,10 +167,10 @@ class EveryCommandTest {
         Path input = Files.writeString(directory.resolve("text"), "word");
         JsonNode missing = Commands.run(2, "submit examples wordcount rondo:/in " + directory.resolve("out"));
         assertTrue(missing.toString().contains("No cluster was named"), missing::toString);
-        JsonNode vanishing = Commands.run(0, "submit examples wordcount " + input + " rondo:/out");
-        assertTrue(
-                vanishing.path("warnings").toString().contains("rondo:/out ends with this process"),
-                vanishing::toString);
+        String vanishing = " examples wordcount " + input + " rondo:/out";
+        JsonNode refused = Commands.run(2, "submit" + vanishing);
+        assertEquals("vanishing-output", refused.at("/failure/code").asText(), refused::toString);
+        Commands.run(0, "submit --accept vanishing-output" + vanishing);
     }
 
     @Test

@@ -386,10 +386,10 @@ class PagesInBrowserTest {
 
     @Test
     @Order(9)
-    void theAddressThatTheMiniclusterPrintsOpensItsPages() throws Exception {
-        Process command = new ProcessBuilder(ChildJvm.command("io.rondo.minicluster.command.MiniClusterCommand"))
-                .redirectErrorStream(true)
-                .start();
+    void theAddressThatTheMiniclusterPrintsOpensItsPages(@TempDir Path data) throws Exception {
+        List<String> words = ChildJvm.command("io.rondo.minicluster.command.MiniClusterCommand");
+        words.addAll(List.of("--data", data.toString()));
+        Process command = new ProcessBuilder(words).redirectErrorStream(true).start();
         try {
             String printed = command.inputReader()
                     .lines()

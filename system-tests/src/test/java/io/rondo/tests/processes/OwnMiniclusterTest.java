@@ -151,7 +151,18 @@ class OwnMiniclusterTest {
     }
 
     @Test
-    void aTemporaryClusterFreesTheOutputsOfItsJobsWhenItStops() throws Exception {
+    void clustersWithoutADirectoryKeepTheirFilesInTheHome() throws Exception {
+        String first = startCluster("--threads");
+        String second = startCluster("--threads");
+        assertPrints(0, "", FsCommand.class, "--cluster " + first + " -mkdir /kept");
+        assertPrints(1, "", FsCommand.class, "--cluster " + second + " -ls /kept");
+        stopClusters();
+        startCluster("--threads");
+        assertPrints(0, "/kept", FsCommand.class, "-ls /");
+    }
+
+    @Test
+    void aClusterWithoutADirectoryFreesTheOutputsOfItsJobsWhenItStops() throws Exception {
         startCluster("-D rondo.task-heap=128m");
         assertPrints(0, "", SubmitCommand.class, "--cluster mini --detach examples pi 2 100000000000 results/out");
         Conditions.until(

@@ -39,6 +39,10 @@ public final class MiniClusterCommand extends DaemonCommand {
     private static final int MAX_ZOOKEEPERS = 7;
 
     private MiniClusterSettings shape;
+
+    /** Null with {@code --data}. */
+    private HomeData home;
+
     private Optional<String> logFile;
     private volatile boolean started;
 
@@ -59,7 +63,7 @@ public final class MiniClusterCommand extends DaemonCommand {
                 option(
                         "data",
                         "DIR",
-                        "the directory for all data, kept between runs: new or empty at first, and not used by others; a temporary one if not given"));
+                        "the directory for all data, kept between runs: new or empty at first, and not used by others; ~/.rondo/minicluster if not given"));
         options.addOption(option("processes", null, "run each daemon in its own process"));
         options.addOption(option(
                 "threads",
@@ -98,7 +102,7 @@ public final class MiniClusterCommand extends DaemonCommand {
         return Optional.of(directory);
     }
 
-    private static MiniClusterSettings shape(CommandLine line, Settings settings) {
+    private MiniClusterSettings shape(CommandLine line, Settings settings) {
         int zooKeepers = number(line, "zookeepers", 1, 1, MAX_ZOOKEEPERS);
         if (zooKeepers > 1 && !line.hasOption("processes")) {
             throw new UsageException("Several ZooKeeper servers need a process each: add --processes.", null);
@@ -109,22 +113,22 @@ public final class MiniClusterCommand extends DaemonCommand {
         if (line.hasOption("threads") && line.hasOption("processes")) {
             throw new UsageException("Give only one of --threads and --processes.", null);
         }
+        if (line.hasOption("import") && !line.hasOption("data")) {
+            throw new UsageException("With --import, say where the cluster's data is: --data DIR.", null);
+        }
+        if (line.hasOption("restore") && (!line.hasOption("data") || line.hasOption("import"))) {
+            throw new UsageException("--restore needs --data DIR, and cannot be combined with --import.", null);
+        }
         int masters = number(line, "masters", 1, 1, MAX);
-        int nodes = number(line, "nodes", line.hasOption("data") ? nodesIn(directory(line, "data")) : 1, 1, MAX);
         int workers = number(line, "workers", 1, 1, MAX);
-        MiniClusterSettings shape = line.hasOption("data")
-                ? new MiniClusterSettings(directory(line, "data"), false, masters, nodes, workers, settings)
-                : MiniClusterSettings.small().with(settings).with(masters, nodes, workers);
+        home = line.hasOption("data") ? null : HomeData.take();
+        Path data = home == null ? directory(line, "data") : home.directory();
+        int nodes = number(line, "nodes", nodesIn(data), 1, MAX);
+        MiniClusterSettings shape = new MiniClusterSettings(data, false, masters, nodes, workers, settings);
         if (line.hasOption("import")) {
-            if (!line.hasOption("data")) {
-                throw new UsageException("With --import, say where the cluster's data is: --data DIR.", null);
-            }
             shape = shape.importing(Path.of(line.getOptionValue("import")));
         }
         if (line.hasOption("restore")) {
-            if (!line.hasOption("data") || line.hasOption("import")) {
-                throw new UsageException("--restore needs --data DIR, and cannot be combined with --import.", null);
-            }
             shape = shape.restoring();
         }
         return shape.withZooKeepers(zooKeepers);
@@ -141,6 +145,9 @@ public final class MiniClusterCommand extends DaemonCommand {
 
     @Override
     protected String serve(CommandLine line, Settings settings, Closer closer) {
+        if (home != null) {
+            closer.add(home);
+        }
         logFile.ifPresent(file -> closer.add(ProcessLog.showWarnings()));
         Address web = new Address(settings.text(SettingKey.BIND), number(line, "web-port", 0, 0, 65_535));
         Map<String, String> webSettings = new HashMap<>(settings.given());
@@ -149,7 +156,7 @@ public final class MiniClusterCommand extends DaemonCommand {
         String addresses;
         if (line.hasOption("processes")) {
             Machines here = Machines.here(settings.text(SettingKey.BIND));
-            Machines machines = shape.temporary() ? new ShieldedDaemons(here, () -> started) : here;
+            Machines machines = home != null ? new ShieldedDaemons(here, () -> started) : here;
             ProcessCluster cluster = closer.add(
                     line.hasOption("certificates")
                             ? ProcessCluster.startWithCertificates(shape, machines)
@@ -173,7 +180,7 @@ public final class MiniClusterCommand extends DaemonCommand {
             addresses = cluster.addresses();
         }
         webSettings.put(SettingKey.CLUSTER.key(), addresses);
-        if (shape.temporary()) {
+        if (home != null) {
             Map<String, String> ofCommand = new HashMap<>(webSettings);
             ofCommand.remove(SettingKey.SECRETS.key()); // the web server's certificate may kill no job
             closer.add(new RemainingJobs(Settings.of(ofCommand)));
@@ -182,6 +189,7 @@ public final class MiniClusterCommand extends DaemonCommand {
         if (!metricsUrl().isEmpty()) {
             System.out.println("Metrics at " + metricsUrl());
         }
+        System.out.println("Data in " + shape.data());
         logFile.ifPresent(file -> System.out.println("Log in " + file));
         try {
             closer.add(RunningMiniclusters.register(addresses));

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Kills the jobs of a temporary minicluster when it stops. They could never resume, and would keep their outputs reserved.
+ * Kills the jobs of a minicluster without {@code --data} when it stops. It may never start again, and they would keep their outputs reserved.
  * A job that has committed goes on to publish.
  */
 final class RemainingJobs implements AutoCloseable {
@@ -50,7 +50,7 @@ final class RemainingJobs implements AutoCloseable {
             JobClient jobs = JobClient.connect(remote.addresses(), remote.rpc());
             List<JobStatus> unfinished = jobs.jobs(Integer.MAX_VALUE, "", JobFilter.of("", "running", ""))
                     .jobs();
-            unfinished.forEach(job -> jobs.kill(job.job(), "Its temporary minicluster was stopped."));
+            unfinished.forEach(job -> jobs.kill(job.job(), "Its minicluster was stopped."));
             unfinished.forEach(job -> jobs.await(job.job(), status -> {}));
         }
     }

@@ -1,28 +1,44 @@
 package io.rondo.minicluster.programs;
 
+import static io.rondo.minicluster.programs.Observed.assertFinding;
 import static io.rondo.minicluster.programs.Observed.ofSteps;
 
 import io.rondo.api.Dataset;
 import io.rondo.api.Text;
+import io.rondo.base.error.Finding;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** A sort whose order a later step throws away gets a warning, and no other sort does. */
+/** A sort whose order a later step throws away is refused before a limit, and gets a notice if it has no use. */
 class LostOrdersTest {
     private static Dataset<Integer, Integer> joined(Dataset<?, Integer> left, Dataset<?, Integer> right) {
         return left.join(right, n -> n, n -> n, (one, other) -> one);
     }
 
+    private static void assertLost(String regex, Function<Dataset<Long, Integer>, Dataset<?, ?>> steps) {
+        assertFinding(Finding.LOST_ORDER, regex, () -> ofSteps(steps));
+    }
+
     @Test
-    void theWarningNamesBothSteps() throws Exception {
-        ofSteps(all -> all.sortedByDescending(n -> n).map(n -> -n).distinct().limit(2))
-                .assertWarns("^distinct at LostOrdersTest.java:\\d+ .* sortedByDescending at LostOrdersTest.java:");
-        ofSteps(all -> all.sortedByDescending(n -> n).distinct()).assertWarns("^distinct .* sortedByDescending ");
-        ofSteps(all -> joined(all.top(2, n -> n), all).limit(1)).assertWarns("^join .* top ");
-        ofSteps(all -> joined(all.sortedBy(n -> n), all)).assertWarns("^join ");
-        ofSteps(all -> all.sortedBy(n -> n).union(all)).assertWarns("^union ");
-        ofSteps(all -> all.sortedBy(n -> n).groupBy(n -> n).count().limit(1)).assertWarns("order of sortedBy ");
-        ofSteps(all -> all.sortedBy(n -> n).write(Text.values("all")).distinct().limit(1))
-                .assertWarns("^distinct ");
+    void aLimitAfterALostOrderIsRefused() {
+        assertLost(
+                "^distinct at LostOrdersTest.java:\\d+ .* sortedByDescending at LostOrdersTest.java:",
+                all -> all.sortedByDescending(n -> n).map(n -> -n).distinct().limit(2));
+        assertLost("^join .* top ", all -> joined(all.top(2, n -> n), all).limit(1));
+        assertLost(
+                "^join .* sortedBy ", all -> joined(all, all.sortedBy(n -> n)).limit(1));
+        assertLost("^union ", all -> all.sortedBy(n -> n).union(all).limit(1));
+        assertLost(
+                "order of sortedBy ",
+                all -> all.sortedBy(n -> n).groupBy(n -> n).count().limit(1));
+    }
+
+    @Test
+    void aSortRightBeforeDistinctAndLimitHoldsAsInAStream() throws Exception {
+        ofSteps(all -> all.union(all).sortedByDescending(n -> n).distinct().limit(2))
+                .assertQuietly("3", "2");
+        ofSteps(all -> all.union(all).sortedBy(n -> n).distinct().limit(5000)).assertQuietly("1", "2", "3");
+        ofSteps(all -> all.sortedBy(n -> n).distinct().limit(0)).assertQuietly();
     }
 
     @Test
@@ -35,11 +51,17 @@ class LostOrdersTest {
     }
 
     @Test
-    void aSortThatChoosesRecordsOrPreparesDistinctGetsANotice() throws Exception {
+    void aSortWhoseOrderReachesNoOutputGetsANotice() throws Exception {
         ofSteps(all -> all.keyBy(n -> n).sorted().distinct()).assertNotices("^distinct .* sorted ");
-        ofSteps(all -> all.sortedBy(n -> n).distinct()).assertNotices("^distinct .* sortedBy ");
-        ofSteps(all -> joined(all.top(2, n -> n), all)).assertNotices("^join .* top ");
-        ofSteps(all -> joined(all.sortedBy(n -> n).limit(2), all)).assertNotices("^join ");
+        ofSteps(all -> all.sortedByDescending(n -> n).distinct()).assertNotices("^distinct .* sortedByDescending ");
+        ofSteps(all -> joined(all.sortedBy(n -> n), all)).assertNotices("^join ");
+        ofSteps(all -> all.sortedBy(n -> n).union(all)).assertNotices("^union ");
+    }
+
+    @Test
+    void aSortThatHasChosenTheRecordsGetsNone() throws Exception {
+        ofSteps(all -> joined(all.top(1, n -> n), all)).assertQuietly("3");
+        ofSteps(all -> joined(all.sortedBy(n -> n).limit(1), all)).assertQuietly("1");
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.rondo.api.Dataset;
 import io.rondo.api.Program;
 import io.rondo.api.Text;
 import io.rondo.api.local.LocalJobRunner;
+import io.rondo.base.error.Finding;
 import io.rondo.base.log.LogLevel;
 import io.rondo.base.log.ProcessLog;
 import io.rondo.base.log.Warnings;
@@ -58,6 +59,12 @@ record Observed(List<String> lines, List<String> warnings, List<String> notices)
     void assertWarns(String regex) {
         assertEquals(1, warnings.size(), warnings::toString);
         assertTrue(Pattern.compile(regex).matcher(warnings.get(0)).find(), warnings::toString);
+    }
+
+    static void assertFinding(Finding finding, String regex, Executable run) {
+        String message = assertThrows(Exception.class, run).getMessage();
+        assertTrue(message.contains("--accept " + finding.code()), message);
+        assertTrue(Pattern.compile(regex).matcher(message).find(), message);
     }
 
     static void assertRefused(String part, Executable run) {

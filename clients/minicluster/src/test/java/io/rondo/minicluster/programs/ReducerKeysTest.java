@@ -1,5 +1,6 @@
 package io.rondo.minicluster.programs;
 
+import static io.rondo.minicluster.programs.Observed.assertFinding;
 import static io.rondo.minicluster.programs.Observed.ofSteps;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -10,6 +11,7 @@ import io.rondo.api.Reducer;
 import io.rondo.api.Text;
 import io.rondo.api.codec.Descending;
 import io.rondo.api.local.LocalJobRunner;
+import io.rondo.base.error.Finding;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -206,9 +208,27 @@ class ReducerKeysTest {
     }
 
     @Test
-    void anEqualsThatMayLeaveOutAComponentBesideAnArrayIsNamed() throws Exception {
-        ofSteps(numbers -> numbers.groupBy(n -> new Cell(new int[] {7}, "" + n)).count())
-                .assertNotices("Its equals is ignored");
+    void anEqualsThatLeavesOutAComponentBesideAnArrayIsRefused() throws Exception {
+        assertFinding(
+                Finding.IGNORED_COMPARISON,
+                "Cell .* equals",
+                () -> ofSteps(numbers ->
+                        numbers.groupBy(n -> new Cell(new int[] {7}, "" + n)).count()));
+        ofSteps(numbers -> numbers.groupBy(n -> new Whole(new int[] {7}, "a")).count())
+                .assertQuietly("3");
+    }
+
+    @SuppressWarnings("ArrayRecordComponent")
+    record Whole(int[] at, String label) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Whole whole && Arrays.equals(at, whole.at()) && label.equals(whole.label);
+        }
+
+        @Override
+        public int hashCode() {
+            return Arrays.hashCode(at);
+        }
     }
 
     @Test
@@ -226,7 +246,7 @@ class ReducerKeysTest {
     }
 
     @Test
-    void anIgnoredCompareToGetsANotice() throws Exception {
+    void aCompareToWithAnotherOrderIsRefused() {
         Function1<Integer, Reading> reading = n -> new Reading("Oslo", n);
         List<Function<Dataset<Long, Integer>, Dataset<?, ?>>> ways = List.of(
                 numbers -> numbers.keyBy(reading).reduce(showing()),
@@ -237,7 +257,7 @@ class ReducerKeysTest {
                 numbers -> numbers.keyBy(n -> new Around(List.of(new Reading("Oslo", n))))
                         .reduce(showing()));
         for (Function<Dataset<Long, Integer>, Dataset<?, ?>> way : ways) {
-            ofSteps(way).assertNotices("Reading .* compareTo");
+            assertFinding(Finding.IGNORED_COMPARISON, "Reading .* compareTo", () -> ofSteps(way));
         }
     }
 }

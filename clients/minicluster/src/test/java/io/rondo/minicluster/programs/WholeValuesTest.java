@@ -1,8 +1,8 @@
 package io.rondo.minicluster.programs;
 
+import static io.rondo.minicluster.programs.Observed.assertFinding;
 import static io.rondo.minicluster.programs.Observed.assertRefused;
 import static io.rondo.minicluster.programs.Observed.ofSteps;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -12,12 +12,15 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multimap;
 import io.rondo.api.Dataset;
 import io.rondo.api.Function1;
+import io.rondo.api.Text;
+import io.rondo.base.error.Finding;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Path;
+import java.sql.Time;
 import java.sql.Timestamp;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -31,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -104,6 +108,10 @@ class WholeValuesTest {
     record Loose(Map<String, Object> members) {}
 
     record Stamped(Date time) {}
+
+    static final class Deadline extends Date {
+        private static final long serialVersionUID = 1;
+    }
 
     record Release(String name) implements Comparable<Release> {
         @Override
@@ -190,13 +198,17 @@ class WholeValuesTest {
                         .limit(1)
                         .map(Date::toInstant))
                 .assertQuietly(Instant.ofEpochSecond(-3, 3).toString());
-        Observed grouped = ofSteps(numbers -> numbers.groupBy(fine).count());
-        grouped.assertNotices("compared by its milliseconds");
-        assertEquals(List.of("3"), grouped.lines());
+        assertFinding(
+                Finding.CHANGED_VALUE,
+                "compared by its milliseconds",
+                () -> ofSteps(numbers -> numbers.groupBy(fine).count()));
         second(fine, one -> (Timestamp) one.time, one -> ((Timestamp) one.time).getNanos())
                 .assertQuietly("3", "1", "2");
-        ofSteps(numbers -> numbers.map(n -> new Stamped(new Timestamp(n))).limit(1))
-                .assertNotices("a plain Date");
+        assertPasses(n -> new Stamped(new Timestamp(n)));
+        assertPasses(n -> new Stamped(new java.sql.Date(n)));
+        assertPasses(n -> new Stamped(new Time(n)));
+        assertFinding(
+                Finding.CHANGED_VALUE, "Deadline.* a plain Date", () -> assertPasses(n -> new Stamped(new Deadline())));
         assertPasses(n -> Timestamp.from(Instant.ofEpochSecond(0, n)));
     }
 
@@ -219,8 +231,13 @@ class WholeValuesTest {
     }
 
     @Test
-    void onlyAMutableObjectWithoutACopyGetsANotice() throws Exception {
-        second(n -> new Request(n).parameters, one -> 1, one -> 1).assertNotices("the same .*ArrayListMultimap");
+    void anObjectWithoutACopyIsRefusedOnlyIfAConsumerChangesIt() throws Exception {
+        second(n -> new Request(n).parameters, one -> one.get("m").size(), one -> one.size())
+                .assertQuietly("1", "1", "1");
+        assertFinding(
+                Finding.CHANGED_VALUE,
+                "changed a .*ArrayListMultimap",
+                () -> second(n -> new Request(n).parameters, one -> one.put("m", 1), one -> one.size()));
         second(
                         n -> new Loose(Map.of(
                                 "a",
@@ -237,19 +254,37 @@ class WholeValuesTest {
     }
 
     @Test
-    void anIgnoredCompareToIsWarnedOfOnlyInAnOrder() throws Exception {
-        ofSteps(numbers -> numbers.top(1, n -> new Release("r" + n))).assertWarns("Release .* compareTo");
-        ofSteps(numbers -> numbers.keyBy(n -> new Release("r" + n)).sorted()).assertWarns("Release .* compareTo");
-        ofSteps(numbers -> numbers.groupBy(n -> 1)
+    void aCompareToWithAnotherOrderIsRefusedOnlyWhereTheOrderShows() throws Exception {
+        List<Function<Dataset<Long, Integer>, Dataset<?, ?>>> sorts = List.of(
+                numbers -> numbers.top(1, n -> new Release("r" + n)),
+                numbers -> numbers.keyBy(n -> new Release("r" + n)).sorted(),
+                numbers -> numbers.sortedBy(n -> List.of(new Release("r" + n))),
+                numbers -> numbers.groupBy(n -> 1)
                         .sortedBy(n -> new Release("r" + n))
-                        .records())
-                .assertWarns("Release .* compareTo");
+                        .records());
+        for (var sort : sorts) {
+            assertFinding(Finding.IGNORED_COMPARISON, "Release .* compareTo", () -> ofSteps(sort));
+        }
         ofSteps(numbers -> numbers.groupBy(n -> new Release("r")).count()).assertQuietly("3");
+        ofSteps(numbers -> numbers.map(n -> new Release("r")).distinct().map(Release::name))
+                .assertQuietly("r");
+        ofSteps(numbers -> numbers.top(1, Version::new)).assertQuietly("3");
     }
 
     @Test
-    void aCompareToThatMayAgreeGetsANotice() throws Exception {
-        ofSteps(numbers -> numbers.top(1, Version::new)).assertNotices("Version .* compareTo");
+    void aLineBreakInATableIsRefusedButValuesMayTakeSeveralLines() throws Exception {
+        for (String text : List.of("a\nb", "a\r", "\n" + "long".repeat(100_000))) {
+            assertFinding(Finding.LINE_BREAK, "The key is ", () -> table(text, "value"));
+            assertFinding(Finding.LINE_BREAK, "The key is key", () -> table("key", text));
+        }
+        table("a\tb", "long".repeat(100_000)).assertQuietly("a\tb\t" + "long".repeat(100_000));
+        ofSteps(numbers -> numbers.limit(1).map(n -> "a\nb")).assertQuietly("a", "b");
+    }
+
+    private static Observed table(String key, String value) throws Exception {
+        return Observed.of((plan, args) -> plan.createDataset(List.of(value), String.class)
+                .keyBy(any -> key)
+                .write(Text.table("out")));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.rondo.plan.format;
 import io.rondo.api.codec.ByteView;
 import io.rondo.api.io.OutputFile;
 import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.bytes.Utf8;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,6 +17,12 @@ final class BufferedBytes extends ByteOutput {
 
     private final OutputFile file;
     private final byte[] digits = new byte[20];
+
+    /** Where the rest of the present line begins; -1 outside of one. */
+    private int line = -1;
+
+    /** Whether a part of the present line that has left the buffer had a line end. */
+    private boolean broken;
 
     BufferedBytes(OutputFile file) {
         super(BUFFER);
@@ -37,6 +44,10 @@ final class BufferedBytes extends ByteOutput {
     /** Makes room by writing the buffer to the file. The buffer grows only for a record that is larger. */
     @Override
     protected void overflow(int count) {
+        if (line >= 0) {
+            broken |= ByteScan.indexOfLineEnd(bytes, line, position) >= 0;
+            line = 0;
+        }
         try {
             flush();
         } catch (IOException e) {
@@ -45,6 +56,19 @@ final class BufferedBytes extends ByteOutput {
         if (count > limit) {
             super.overflow(count);
         }
+    }
+
+    void beginLine() {
+        line = position;
+        broken = false;
+    }
+
+    /** Returns whether this is the line's only end. The search runs on to that end, and so needs no loop over single bytes. */
+    boolean endLine() {
+        writeByte('\n');
+        int end = ByteScan.indexOfLineEnd(bytes, line, bytes.length);
+        line = -1;
+        return end == position - 1 && !broken;
     }
 
     void text(Object value) {

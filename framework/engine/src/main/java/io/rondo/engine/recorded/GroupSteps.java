@@ -87,9 +87,10 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
     /** The format for a step that takes groups. The user's reducer gets their keys in the order of a sort. */
     private ShuffleFormat formatFor(Code code) {
         ShuffleFormat format = format();
-        if (!grouping.totalOrder()
-                && (code == Code.USER || !grouping.components().isEmpty())) {
-            IgnoredCode.inGroups(input.keyType());
+        if (!grouping.totalOrder() && !grouping.components().isEmpty()) {
+            IgnoredCode.inSortedGroups(input.keyType(), grouping.components().size());
+        } else if (!grouping.totalOrder() && code == Code.USER) {
+            IgnoredCode.inReducer(input.keyType());
         }
         return code != Code.USER
                 ? format
@@ -223,7 +224,7 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
         Keys keys = code != Code.KEEPS_KEYS ? Keys.SCATTERED : grouping.split() == null ? Keys.UNIQUE : Keys.ADJACENT;
         if (isAlreadyGrouped() && input.keys() == Keys.UNIQUE && !(code == Code.USER && mustSortLists())) {
             if (code == Code.USER) {
-                IgnoredCode.inGroups(input.keyType());
+                IgnoredCode.inReducer(input.keyType());
             }
             return input.then(
                             verb, new Action.Each(() -> new SingleValueReducer(reducer.get()), code), types, functions)

@@ -19,8 +19,9 @@ sealed interface LastShuffle {
      * A shuffle of {@link WholeDatasetSteps}, of which only the number of partitions can be chosen.
      *
      * @param sort null unless it is one
+     * @param undone null unless it is a {@code distinct} right after this sort
      */
-    record ByOtherKey(IntFunction<Flow> withPartitions, Sort sort) implements LastShuffle {}
+    record ByOtherKey(IntFunction<Flow> withPartitions, Sort sort, Sort undone) implements LastShuffle {}
 
     /** A sort by a function. A step that needs only its first records, or no ties, does the sorting itself. */
     record Sort(String verb, Flow input, RecordOrder order) {}

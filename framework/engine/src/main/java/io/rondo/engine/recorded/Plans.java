@@ -6,6 +6,8 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.codec.NoCodecException;
+import io.rondo.base.error.Finding;
+import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.ShellWords;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -120,6 +122,10 @@ public final class Plans {
         } catch (NoCodecException e) {
             throw new IllegalPlan(e.getMessage() + CallSites.sentenceFor(e), e);
         } catch (Exception e) {
+            if (e instanceof RondoException refusal
+                    && Finding.withCode(refusal.code()).isPresent()) {
+                throw RondoException.user(refusal.code(), e.getMessage() + CallSites.sentenceFor(e), e);
+            }
             throw new IllegalPlan(
                     program.getClass().getSimpleName() + " failed to describe its job: " + describe(e), e);
         }

@@ -226,7 +226,9 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
     @Override
     public Dataset<Void, V> distinct() {
         Flow records = use().calling("distinct", "");
-        return resizable(partitions -> WholeDatasetSteps.distinct(records, partitions));
+        IntFunction<Flow> distinct = partitions -> WholeDatasetSteps.distinct(records, partitions);
+        LastShuffle.Sort undone = last instanceof LastShuffle.ByOtherKey shuffle ? shuffle.sort() : null;
+        return new RecordedDataset<>(distinct.apply(0), new LastShuffle.ByOtherKey(distinct, null, undone));
     }
 
     @Override
@@ -254,7 +256,7 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
         RecordOrder sort = RecordOrder.byValues(verb, (Function1<Object, Object>) order, descending);
         IntFunction<Flow> sorted = partitions -> WholeDatasetSteps.sortedBy(verb, records, sort, partitions);
         return new RecordedDataset<>(
-                sorted.apply(0), new LastShuffle.ByOtherKey(sorted, new LastShuffle.Sort(verb, records, sort)));
+                sorted.apply(0), new LastShuffle.ByOtherKey(sorted, new LastShuffle.Sort(verb, records, sort), null));
     }
 
     @Override
@@ -310,7 +312,7 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
     }
 
     private static <K, V> Dataset<K, V> resizable(IntFunction<Flow> steps) {
-        return new RecordedDataset<>(steps.apply(0), new LastShuffle.ByOtherKey(steps, null));
+        return new RecordedDataset<>(steps.apply(0), new LastShuffle.ByOtherKey(steps, null, null));
     }
 
     @Override

@@ -34,6 +34,8 @@ final class WholeDatasetSteps {
     /** Of a longer record, a digest follows these bytes in its key, since the client holds a sample of the keys. */
     private static final int TIE_BYTES = 64;
 
+    private static final String SORTS_AFTER_DISTINCT = "rondo.sorts-after-distinct";
+
     private record Untied<R>(R rank, byte[] record) {}
 
     private record UntiedDescending<R>(@Descending R rank, byte[] record) {}
@@ -154,11 +156,20 @@ final class WholeDatasetSteps {
 
     /**
      * The first records as they are: those of the first task, then those of the second. That keeps the order of a
-     * sort, whose tasks have the ranges in turn.
+     * sort, whose tasks have the ranges in turn. A sort that {@code distinct} has undone is moved behind it.
      *
      * @param last the shuffle that the records come straight from; null if there is none
      */
     static Flow limit(Flow flow, LastShuffle last, int count) {
+        if (last instanceof LastShuffle.ByOtherKey shuffle
+                && shuffle.undone() != null
+                && flow.plan().isKnownToSubmitter(SORTS_AFTER_DISTINCT)) {
+            LastShuffle.Sort sort = shuffle.undone();
+            Flow values = distinct(sort.input().calling("distinct", ""), 0);
+            return count > 0 && count <= MAX_SELECTED
+                    ? first("limit", values, count, sort.order())
+                    : inTurn("limit", sortedBy(sort.verb(), values, sort.order(), 0), count);
+        }
         return selected("limit", flow, last, count).orElseGet(() -> inTurn("limit", flow, count));
     }
 

@@ -1,13 +1,16 @@
 package io.rondo.kryo;
 
 import com.esotericsoftware.kryo.Kryo;
+import com.esotericsoftware.kryo.KryoException;
 import com.esotericsoftware.kryo.Serializer;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import com.esotericsoftware.kryo.serializers.RecordSerializer;
 import io.rondo.engine.data.codec.Properties;
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -42,10 +45,30 @@ final class ComponentsSerializer<T> extends Serializer<T> {
 
     @Override
     public void write(Kryo kryo, Output output, T record) {
+        properties.requireRebuildable(record);
         if (encoding.omits(hiddenPart)) { // an accessor may give a plain copy of what cannot be serialised
+            if (!accessorsShowAll(record)) {
+                encoding.lose(hiddenPart);
+            }
             new RecordSerializer<>(type).write(kryo, output, record);
         } else {
             encoding.attempt(hiddenPart, () -> writeComponents(kryo, output, record));
+        }
+    }
+
+    private boolean accessorsShowAll(T record) {
+        try {
+            for (int position : order) {
+                Method accessor = type.getRecordComponents()[position].getAccessor();
+                accessor.setAccessible(true);
+                if (!Objects.deepEquals(
+                        accessor.invoke(record), properties.all().get(position).of(record))) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (ReflectiveOperationException e) {
+            throw new KryoException(e);
         }
     }
 

@@ -1,22 +1,22 @@
 package io.rondo.kryo;
 
 import io.rondo.engine.data.codec.FallbackCodecs;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
  * Chooses how a value is encoded. It has Kryo's usual bytes, unless these would change one of its
  * objects. Then it is written again as an <em>exact</em> value, in which such objects have an {@link ExactForm}.
  *
- * <p>An exact form may hold a part that cannot be serialised, such as a lambda in a field of a map's subclass. Programs rely
- * on such objects passing, so the value is written again without that part, with a notice. For one thread.
+ * <p>An exact form may hold a part that cannot be serialised, such as a lambda in a field of a map's subclass. The value
+ * is then written again without that part, and is refused if the decoder would not {@linkplain #lose make the part again}. For one thread.
  */
 final class Encoding {
-
-    private final Set<String> noticed = new HashSet<>();
+    /** What the present pass loses. It is refused afterwards, since a failure within a pass would only leave out more. */
+    private final List<String> lost = new ArrayList<>();
 
     /** The parts that the present value leaves out, with the reasons. No value's bytes depend on those before it. */
     private final Map<String, String> omitted = new LinkedHashMap<>();
@@ -34,6 +34,7 @@ final class Encoding {
         do {
             exact = mustBeExact;
             failed = null;
+            lost.clear();
             try {
                 pass.run();
             } catch (RuntimeException e) {
@@ -42,7 +43,11 @@ final class Encoding {
                 }
             }
         } while (failed != null || exact != mustBeExact);
-        omitted.forEach((part, reason) -> notice(part + " cannot be serialised, and is left out: " + reason));
+        for (int i = 0; i < lost.size(); i++) {
+            String part = lost.get(i);
+            FallbackCodecs.refuseLoss(part + " is lost when the object is copied or shuffled"
+                    + (omitted.containsKey(part) ? ": " + omitted.get(part) : ""));
+        }
     }
 
     /** The cause of one of Kryo's failures, in one line. */
@@ -75,7 +80,7 @@ final class Encoding {
     /**
      * Writes a part. If that fails, the next pass {@link #omits} it.
      *
-     * @param part begins the notice
+     * @param part begins a message
      */
     void attempt(String part, Runnable write) {
         try {
@@ -88,10 +93,16 @@ final class Encoding {
         }
     }
 
-    /** Says once that something is lost. */
-    void notice(String loss) {
-        if (noticed.add(loss)) {
-            FallbackCodecs.noticeLoss(loss);
+    /** Notes that the decoded value will differ in this part. */
+    void lose(String part) {
+        lost.add(part);
+    }
+
+    /** Whether a part can be written. If not, it is lost. */
+    boolean keeps(String part) {
+        if (omits(part)) {
+            lose(part);
         }
+        return !omits(part);
     }
 }

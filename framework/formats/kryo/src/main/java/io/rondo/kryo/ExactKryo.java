@@ -50,6 +50,6 @@ final class ExactKryo extends Kryo {
                 encoding,
                 usual,
                 fields.checking(exact, TransientFields.below(subclass.base(), type)),
-                object -> exact.applies());
+                object -> exact.applies(this, object));
     }
 }

@@ -111,7 +111,7 @@ final class JdkForms {
                         return constructor.apply(kryo.readClassAndObject(input));
                     }
                 },
-                map -> !encoding.omits(part) && argument.apply(map) != null);
+                map -> argument.apply(map) != null && encoding.keeps(part));
     }
 
     /** The same for a collection. */
@@ -131,7 +131,7 @@ final class JdkForms {
                         return constructor.apply(kryo.readClassAndObject(input));
                     }
                 },
-                all -> !encoding.omits(part) && argument.apply(all) != null);
+                all -> argument.apply(all) != null && encoding.keeps(part));
     }
 
     private static Object accessOrder(Object map) {
@@ -189,7 +189,7 @@ final class JdkForms {
         @Override
         public void write(Kryo kryo, Output output, GregorianCalendar calendar) {
             TimeZone zone = calendar.getTimeZone();
-            TimeZone written = encoding.omits(ZONE) ? TimeZone.getTimeZone(zone.getID()) : zone;
+            TimeZone written = hasOwnRules(zone) && !encoding.keeps(ZONE) ? TimeZone.getTimeZone(zone.getID()) : zone;
             encoding.attempt(ZONE, () -> kryo.writeClassAndObject(output, written));
             output.writeLong(calendar.getGregorianChange().getTime());
             output.writeBoolean(calendar.isLenient());

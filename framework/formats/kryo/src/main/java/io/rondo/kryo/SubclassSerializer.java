@@ -7,11 +7,17 @@ import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import com.esotericsoftware.kryo.serializers.CollectionSerializer;
 import com.esotericsoftware.kryo.serializers.MapSerializer;
+import io.rondo.engine.data.codec.ImmutableTypes;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.Collection;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /**
@@ -93,14 +99,60 @@ final class SubclassSerializer extends Serializer<Object> {
         return null;
     }
 
-    /** Whether the present value writes objects of the class in this form. */
-    boolean applies() {
+    /** Whether the present value writes the object in this form. If not, it has only its elements. */
+    boolean applies(Kryo kryo, Object object) {
         if ((subclass.hasEmptyBase() && !itsFields)
-                || (subclass.hasWholeBase() && JdkForms.omitsArgumentOf(subclass.base(), encoding))) {
-            encoding.notice(allFields + " is not serialised");
+                || (subclass.hasWholeBase() && JdkForms.omitsArgumentOf(subclass.base(), encoding))
+                || encoding.omits(allFields)) {
+            noteLosses(kryo, object, parts);
             return false;
         }
-        return !encoding.omits(allFields);
+        return true;
+    }
+
+    /** Notes each of these fields that is not the same in an object which the constructor and the elements make. */
+    private void noteLosses(Kryo kryo, Object object, List<Part> unwritten) {
+        Object rebuilt = unwritten.isEmpty() && !(object instanceof SortedSet) ? null : rebuilt(kryo, object);
+        for (Part part : unwritten) {
+            if (rebuilt == null || !isAlike(get(part, object), get(part, rebuilt))) {
+                encoding.lose(part.name);
+            }
+        }
+        if (object instanceof SortedSet<?> set
+                && rebuilt instanceof SortedSet<?> again
+                && !isAlike(set.comparator(), again.comparator())) {
+            encoding.lose("The comparator of a " + subclass.type().getName());
+        }
+    }
+
+    /** Null if the class cannot be filled. */
+    @SuppressWarnings("unchecked")
+    private static Object rebuilt(Kryo kryo, Object object) {
+        try {
+            Object rebuilt = kryo.newInstance(object.getClass());
+            if (object instanceof Map<?, ?> map) {
+                map.forEach(((Map<Object, Object>) rebuilt)::put);
+            } else if (object instanceof Collection<?> all) {
+                all.forEach(((Collection<Object>) rebuilt)::add);
+            }
+            return rebuilt;
+        } catch (RuntimeException e) {
+            return null;
+        }
+    }
+
+    /** Data must be equal. Of a function, a lock or the node of a chain, only the class can be compared. */
+    private static boolean isAlike(Object one, Object other) {
+        if (one == null || other == null) {
+            return one == null;
+        }
+        boolean isData = ImmutableTypes.isImmutable(one)
+                || one instanceof List
+                || one instanceof Set
+                || one instanceof Map
+                || one instanceof Date
+                || one instanceof Record;
+        return isData ? one.equals(other) : one.getClass() == other.getClass();
     }
 
     private void attempt(String part, Runnable write) {
@@ -124,6 +176,7 @@ final class SubclassSerializer extends Serializer<Object> {
         for (Part part : parts) {
             if (encoding.omits(part.name)) {
                 output.writeByte(OMITTED);
+                noteLosses(kryo, object, List.of(part));
             } else {
                 attempt(itsFields ? allFields : part.name, () -> writeField(kryo, output, object, get(part, object)));
             }

@@ -2,11 +2,12 @@ package io.rondo.kryo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import java.lang.reflect.Array;
@@ -68,6 +69,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.function.Executable;
 
 /** What a plain class holds comes out of its codec as it went in. */
 @SuppressWarnings({"serial", "JavaUtilDate", "DoubleBraceInitialization", "UnusedVariable"})
@@ -494,10 +496,6 @@ class PlainClassesTest {
                                 PlainClassesTest::abc,
                                 Object::toString),
                         row(
-                                () -> new ConcurrentSkipListSet<String>((left, right) -> left.compareTo(right)),
-                                PlainClassesTest::abc,
-                                Object::toString),
-                        row(
                                 Inbox::new,
                                 all -> {
                                     all.owner = "x";
@@ -561,6 +559,7 @@ class PlainClassesTest {
         }
 
         Node head = Node.END;
+        String name;
 
         @Override
         public boolean add(String item) {
@@ -592,6 +591,22 @@ class PlainClassesTest {
         Linked words = new Linked();
         abc(words);
         assertEquals(Set.of("a", "b", "c"), Set.copyOf(moved(words)));
+    }
+
+    private static void assertLoses(String part, Executable move) {
+        RondoException refusal = assertThrows(RondoException.class, move);
+        assertEquals("changed-value", refusal.code());
+        assertTrue(refusal.getMessage().startsWith(part), refusal.getMessage());
+    }
+
+    @Test
+    void whatTheElementsDoNotMakeAgainIsRefused() {
+        Linked named = new Linked();
+        named.name = "x";
+        assertLoses("The field name", () -> moved(named));
+        assertLoses(
+                "The comparator",
+                () -> moved(new ConcurrentSkipListSet<String>((left, right) -> right.compareTo(left))));
     }
 
     static final class Customer {
@@ -647,14 +662,14 @@ class PlainClassesTest {
     }
 
     @Test
-    void aFieldIsLeftOutOnlyOfTheValueInWhichItCannotBeSerialised() {
+    void onlyAValueWhoseFieldCannotBeSerialisedIsRefused() {
         Codec<Counts> used = Codecs.value(Counts.class);
         Counts unusual = new Counts();
         unusual.owner = (Runnable) () -> {};
         Counts counts = new Counts();
         counts.owner = "x";
 
-        assertNull(used.decode(used.encode(unusual)).owner);
+        assertLoses("The field owner", () -> used.encode(unusual));
         assertEquals("x", used.decode(used.encode(counts)).owner);
     }
 }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
 import io.rondo.api.io.OutputFormat;
-import io.rondo.base.log.Warnings;
+import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.bytecode.LoadedFiles;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
@@ -196,22 +196,25 @@ class KotlinRowsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "Tagged, property tags",
-        "Person, equals is ignored",
-        "Filled,",
-        "Sale,",
-        "Order,",
-        "Defaults,",
-        "Counted,"
-    })
-    void codeThatAKeyIgnoresIsWarnedOf(String name, String warning) throws Exception {
+    @CsvSource({"Tagged", "Filled", "Sale", "Order", "Defaults", "Counted"})
+    void aKeyIsRefusedOnlyIfItsEqualsComparesOtherwise(String name) throws Exception {
         IgnoredCode ignored = IgnoredCode.watch();
-        try (ignored;
-                Warnings.Watch watch = Warnings.watch()) {
+        try (ignored) {
             Codecs.key(classes.loadClass(name));
-            assertEquals(warning == null ? 0 : 1, watch.given().size(), watch.given()::toString);
-            watch.given().forEach(given -> assertTrue(given.contains(warning), given));
+            RondoException refusal = assertThrows(RondoException.class, () -> Codecs.key(classes.loadClass("Person")));
+            assertEquals("ignored-comparison", refusal.code());
         }
+    }
+
+    @Test
+    @SuppressWarnings("unchecked")
+    void aCollectionInTheBodyPassesOnlyWhileItIsEmpty() throws Exception {
+        Class<Object> type = (Class<Object>) classes.loadClass("Tagged");
+        Object tagged = type.getConstructor(long.class).newInstance(1);
+        assertEquals(tagged, Codecs.value(type).copy(tagged));
+        ((List<String>) type.getMethod("getTags").invoke(tagged)).add("a");
+        RondoException refusal =
+                assertThrows(RondoException.class, () -> Codecs.value(type).encode(tagged));
+        assertTrue(refusal.getMessage().contains("property tags"), refusal.getMessage());
     }
 }

@@ -15,6 +15,16 @@ public enum Finding {
     INPUT_ALL_BAD,
     /** The job's code reads a variable, a property or the like that its tasks will not have. */
     TASKS_LACK_VALUE,
+    /** A {@code limit} takes the first records after a step that has thrown their order away. */
+    LOST_ORDER,
+    /** A {@code compareTo}, {@code equals} or {@code ==} of the program does not hold across a shuffle. */
+    IGNORED_COMPARISON,
+    /** An object would not come out of a shuffle or a branch as it went in. */
+    CHANGED_VALUE,
+    /** A record of {@code Text.table} takes several lines. */
+    LINE_BREAK,
+    /** An output is in a store that ends with the command. */
+    VANISHING_OUTPUT,
     ;
 
     /** The code of the error, and the word for {@code --accept}, such as {@code input-all-bad}. */

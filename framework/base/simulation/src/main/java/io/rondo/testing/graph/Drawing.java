@@ -390,13 +390,21 @@ final class Drawing {
 
     /** Of records that are not sorted any may stay, so these are only counted. */
     private Step limit(Step rows) {
-        boolean sorted = !oneIn(4);
+        boolean sorted = !oneIn(4) || followsSort(rows);
         Step input =
                 sorted ? sort(new Step(Kind.SORTED_BY, keyBy(key(rows), rows)), code(Role.TOTAL_ORDER, rows)) : rows;
         Step limit = new Step(Kind.LIMIT, oneIn(2) ? perRecord(input) : input);
         limit.n = pick(List.of(0, 1, 4, 30, 30, 1_100, 1_100));
         add(limit);
         return sorted ? limit : aggregateOfAll(limit, List.of(new Measure(Statistic.COUNT, Catalogue.DIGEST)));
+    }
+
+    /** A limit is refused if a step has thrown away the order of an earlier sort. */
+    private static boolean followsSort(Step step) {
+        return step != null
+                && (List.of(Kind.SORTED, Kind.SORTED_BY, Kind.TOP).contains(step.kind)
+                        || followsSort(step.input)
+                        || followsSort(step.other));
     }
 
     private Step aggregateOfAll(Step rows, List<Measure> measures) {

@@ -12,24 +12,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /** Tells what a class's own code does with its fields. Each answer is false if the code cannot be read. */
 public final class FieldCode {
-    /** What the {@code equals} of Kotlin's compiler or of an IDE calls. */
-    private static final Set<String> COMPARISONS =
-            Set.of("areEqual", "compare", "equals-impl0", "getClass", "checkNotNull");
-
-    /** Calls, as {@code owner.name}, whose results have another order than the texts that they take. */
-    private static final Pattern REORDERING = Pattern.compile(
-            "java/lang/(\\w+\\.parse\\w+|String\\.(length|split|substring|compareToIgnoreCase|to\\w+Case))");
+    /** What an {@code equals} calls that only compares, as that of Kotlin's compiler or of an IDE does. */
+    private static final Set<String> COMPARISONS = Set.of(
+            "areEqual",
+            "equals",
+            "deepEquals",
+            "compare",
+            "equals-impl0",
+            "canEqual",
+            "getClass",
+            "checkNotNull",
+            "doubleToLongBits",
+            "floatToIntBits");
 
     /** The usual names of methods after which a connection, a pool or a table is of no more use. */
     private static final Set<String> RELEASES = Set.of("close", "shutdown", "shutdownNow", "clear");
@@ -77,18 +83,20 @@ public final class FieldCode {
         return false;
     }
 
-    /** Whether the {@code equals} of a Kotlin data class does anything but compare all of these fields. */
+    /** Whether the {@code equals} of a record or a data class does anything but compare all of these fields. */
     public static boolean comparesOtherwise(Class<?> type, List<String> fields) {
         AbstractInsnNode[] equals = code(type, "equals", "(Ljava/lang/Object;)Z");
         Set<String> read = new HashSet<>();
         for (AbstractInsnNode instruction : equals) {
             if (instruction instanceof FieldInsnNode field) {
                 read.add(field.name);
+            } else if (instruction instanceof MethodInsnNode call && isOwn(type, call) && fields.contains(call.name)) {
+                read.add(call.name);
             } else if (instruction instanceof MethodInsnNode call && !COMPARISONS.contains(call.name)) {
                 return true;
             }
         }
-        return equals.length > 0 && !read.equals(Set.copyOf(fields));
+        return equals.length > 0 && !read.containsAll(fields);
     }
 
     /** Whether an instance method uses its object only to read other fields than this one. */
@@ -105,25 +113,37 @@ public final class FieldCode {
         return code.length > 0;
     }
 
-    /** Whether {@code compareTo}, or a method of its class that it calls, parses, cuts or measures a text, or ignores case. */
-    public static boolean ordersOtherwise(Class<?> type) {
-        return reorders(type, "compareTo", "(Ljava/lang/Object;)I", new HashSet<>());
+    /** Whether {@code compareTo} may read a field, itself or through a comparator that the class keeps. True if the code cannot be read. */
+    public static boolean mayCompare(Class<?> type, String field) {
+        Set<String> seen = new HashSet<>();
+        List<AbstractInsnNode> code = reached(type, "compareTo", "(Ljava/lang/Object;)I", seen);
+        if (code.isEmpty()) {
+            return true;
+        } else if (code.stream().anyMatch(instruction -> instruction.getOpcode() == Opcodes.GETSTATIC)) {
+            code.addAll(reached(type, "<clinit>", "()V", seen));
+        }
+        return code.stream().anyMatch(instruction -> accesses(instruction, Opcodes.GETFIELD, field));
     }
 
-    private static boolean reorders(Class<?> type, String name, String descriptor, Set<String> seen) {
+    /** The instructions of a method, and of the methods and lambdas of its class that it reaches. */
+    static List<AbstractInsnNode> reached(Class<?> type, String name, String descriptor, Set<String> seen) {
+        List<AbstractInsnNode> all = new ArrayList<>();
+        String own = Type.getInternalName(type);
         if (seen.add(name + descriptor)) {
             for (AbstractInsnNode instruction : code(type, name, descriptor)) {
-                if (instruction instanceof MethodInsnNode call
-                        && (call.owner.equals(Type.getInternalName(type))
-                                ? reorders(type, call.name, call.desc, seen)
-                                : REORDERING
-                                        .matcher(call.owner + "." + call.name)
-                                        .matches())) {
-                    return true;
+                all.add(instruction);
+                if (instruction instanceof MethodInsnNode call && call.owner.equals(own)) {
+                    all.addAll(reached(type, call.name, call.desc, seen));
+                } else if (instruction instanceof InvokeDynamicInsnNode made) {
+                    for (Object argument : made.bsmArgs) {
+                        if (argument instanceof Handle body && body.getOwner().equals(own)) {
+                            all.addAll(reached(type, body.getName(), body.getDesc(), seen));
+                        }
+                    }
                 }
             }
         }
-        return false;
+        return all;
     }
 
     /** Whether the {@code cleanup} of a mapper or reducer calls its {@code close}, perhaps through its other methods. */

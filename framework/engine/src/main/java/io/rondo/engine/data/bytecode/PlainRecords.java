@@ -56,6 +56,13 @@ public final class PlainRecords {
         return PLAIN_ACCESSORS.get(type);
     }
 
+    /** Whether this accessor only returns its field. False if its bytecode cannot be read. */
+    public static boolean hasPlainAccessor(RecordComponent component) {
+        return ClassFile.methodOf(component.getAccessor())
+                .filter(code -> onlyReturns(code, component.getName(), component.getType()))
+                .isPresent();
+    }
+
     private static boolean accessorsOnlyReturn(Class<?> type) {
         Optional<ClassFile> file = type.isRecord() ? ClassFile.of(type) : Optional.empty();
         if (file.isEmpty()) {

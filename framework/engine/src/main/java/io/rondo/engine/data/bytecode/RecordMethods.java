@@ -3,6 +3,8 @@ package io.rondo.engine.data.bytecode;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -10,6 +12,7 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
@@ -17,6 +20,12 @@ import org.objectweb.asm.tree.VarInsnNode;
 public final class RecordMethods {
     /** Java's compiler leaves a record's {@code equals} to this class. */
     private static final String GENERATOR = "java/lang/runtime/ObjectMethods";
+
+    /** How the names of methods that change an object begin. */
+    private static final List<String> CHANGES = List.of(
+            ("add append clear compute delete fill increment insert merge offer poll pop push put remove replace retain"
+                            + " reverse rotate set shuffle sort swap")
+                    .split(" "));
 
     private RecordMethods() {}
 
@@ -49,6 +58,31 @@ public final class RecordMethods {
             stored.set(i, storesAsGiven(constructor.get(), components[i].getName(), types[i], local));
         }
         return stored;
+    }
+
+    /** Whether the canonical constructor, or a method of the record that it calls, changes some object in place. */
+    public static boolean mayChangeArguments(Class<?> record) {
+        for (AbstractInsnNode instruction :
+                FieldCode.reached(record, "<init>", canonicalDescriptor(record), new HashSet<>())) {
+            int opcode = instruction.getOpcode();
+            if ((opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE)
+                    || (opcode == Opcodes.PUTFIELD
+                            && !((FieldInsnNode) instruction).owner.equals(Type.getInternalName(record)))
+                    || (instruction instanceof MethodInsnNode call && mayChange(call))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A method of the program that returns nothing has some effect. One of the JDK shows it by its name. */
+    private static boolean mayChange(MethodInsnNode call) {
+        if (!call.owner.startsWith("java/")) {
+            return CHANGES.stream().anyMatch(call.name::startsWith)
+                    || (call.desc.endsWith("V") && !call.name.matches("<init>|(check|require|validate|verify).*"));
+        }
+        return (call.owner.startsWith("java/util/") || call.owner.startsWith("java/lang/StringBu"))
+                && CHANGES.stream().anyMatch(call.name::startsWith);
     }
 
     /** The parameter is never assigned, and the field gets nothing else. */

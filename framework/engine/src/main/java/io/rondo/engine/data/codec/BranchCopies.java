@@ -1,7 +1,10 @@
 package io.rondo.engine.data.codec;
 
 import io.rondo.api.codec.ByteView;
+import io.rondo.base.error.Finding;
 import io.rondo.base.log.Warnings;
+import io.rondo.engine.data.bytecode.ByClass;
+import io.rondo.engine.data.bytecode.FieldCode;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -19,11 +22,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Copies a value for one of several consumers, if its declared type has no codec. The class of each object decides how.
- * An object that shows no way to change it stays shared; a mutable one that cannot be copied does so with a notice.
- * For one thread.
+ * An object that shows no way to change it stays shared. So does a mutable one that cannot be copied, but the job fails if
+ * the consumer {@linkplain #requireUnchanged changes it}. For one thread.
  */
 public final class BranchCopies implements UnaryOperator<Object> {
     private static final Pattern MUTATOR = Pattern.compile("(set|add|put|remove|append|clear)([A-Z].*)?");
@@ -37,10 +41,41 @@ public final class BranchCopies implements UnaryOperator<Object> {
             Map.of(1, 1).getClass(),
             Collections.singletonMap(1, 1).getClass()));
 
+    /** The fields of a class other than caches, and than what an inner class has captured. */
+    private static final ClassValue<List<Field>> STATE = new ByClass<>(type -> Stream.<Class<?>>iterate(
+                    type, level -> level.getClassLoader() != null, Class::getSuperclass)
+            .flatMap(level -> Arrays.stream(level.getDeclaredFields()))
+            .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
+                    && !field.isSynthetic()
+                    && field.trySetAccessible()
+                    && !FieldCode.isCache(field))
+            .toList());
+
     private final Map<Class<?>, UnaryOperator<Object>> byClass = new HashMap<>();
 
     /** The records that are being copied, to which their own components may refer. */
     private final Set<Object> enclosing = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private record Shared(Object object, int digest) {}
+
+    /** The mutable objects that were passed on without a copy since the last check. */
+    private final List<Shared> shared = new ArrayList<>();
+
+    /** Refuses what the consumer has changed in the objects that the other consumers get next. */
+    public void requireUnchanged() {
+        if (shared.isEmpty()) {
+            return;
+        }
+        for (Shared one : shared) {
+            if (digest(one.object) != one.digest) {
+                Warnings.refuse(
+                        Finding.CHANGED_VALUE,
+                        "A step has changed a " + one.object.getClass().getName() + " that other steps get too, since"
+                                + " Rondo cannot copy it. Let the step change a copy, or use standard types.");
+            }
+        }
+        shared.clear();
+    }
 
     @Override
     public Object apply(Object value) {
@@ -75,7 +110,7 @@ public final class BranchCopies implements UnaryOperator<Object> {
             }
             return mutable ? byCodec(type) : UnaryOperator.identity();
         } catch (RuntimeException | LinkageError noCodec) {
-            return shared(type);
+            return this::share;
         }
     }
 
@@ -120,7 +155,11 @@ public final class BranchCopies implements UnaryOperator<Object> {
         try {
             Object[] components = new Object[properties.all().size()];
             Arrays.setAll(components, i -> properties.all().get(i).of(record));
-            return replaceByCopies(components) || mutable ? properties.build(components) : record;
+            if (!replaceByCopies(components) && !mutable) {
+                return record;
+            }
+            properties.requireRebuildable(record);
+            return properties.build(components);
         } finally {
             enclosing.remove(record);
         }
@@ -142,23 +181,37 @@ public final class BranchCopies implements UnaryOperator<Object> {
         if (Collection.class.isAssignableFrom(type)
                 || Map.class.isAssignableFrom(type)
                 || (type.getEnclosingClass() != null && !Modifier.isStatic(type.getModifiers()))) {
-            return shared(type);
+            return this::share;
         }
         Codec<Object> codec = Codecs.value(DataType.of(type));
         return value -> {
             try {
                 return codec.copy(value);
             } catch (RuntimeException refused) {
-                byClass.put(type, shared(type));
-                return value;
+                byClass.put(type, this::share);
+                return share(value);
             }
         };
     }
 
-    private static UnaryOperator<Object> shared(Class<?> type) {
-        Warnings.notice("Several steps get the same " + type.getName() + ", which Rondo cannot copy, so each sees what"
-                + " the others change in it. Use standard types, or register a ValueCodec for its declared class.");
-        return UnaryOperator.identity();
+    private Object share(Object value) {
+        shared.add(new Shared(value, digest(value)));
+        return value;
+    }
+
+    /** A number that follows an object's contents and fields, as far as their hash codes show them. */
+    private static int digest(Object value) {
+        int digest = value instanceof Collection<?> all
+                ? Arrays.deepHashCode(all.toArray())
+                : 31 * value.hashCode() + (value instanceof Map<?, ?> map ? map.size() : 0);
+        for (Field field : STATE.get(value.getClass())) {
+            try {
+                digest = 31 * digest + Arrays.deepHashCode(new Object[] {field.get(value)});
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+        return digest;
     }
 
     /** Read-only collections have mutators too, but their classes are hidden, or the methods deprecated. */

@@ -169,7 +169,9 @@ public final class Codecs {
                                 + " Put the nested values into a list of another type.");
             }
 
-            IgnoredCode.inEncoding(properties.get(), use.isKey());
+            if (use.isKey()) {
+                IgnoredCode.inKey(properties.get());
+            }
             Function<DataType, Codec<Object>> parts = part -> find(part, use, within);
             if (ScalaTypes.isCaseClass(raw)) {
                 if (use.isKey()) {
@@ -217,7 +219,11 @@ public final class Codecs {
             ClassLoader before = thread.getContextClassLoader();
             thread.setContextClassLoader(loader);
             try {
-                return find(type, use, List.of());
+                Codec<Object> codec = find(type, use, List.of());
+                if (use == Use.SORT_KEY) {
+                    IgnoredCode.inOpenOrder(type);
+                }
+                return codec;
             } finally {
                 thread.setContextClassLoader(before);
             }

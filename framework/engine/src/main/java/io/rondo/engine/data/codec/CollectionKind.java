@@ -23,7 +23,7 @@ import java.util.SortedSet;
 import java.util.Spliterator;
 
 /** How a set or a map orders and finds its keys, which its declared type does not tell. Stored by ordinal. */
-enum CollectionKind {
+public enum CollectionKind {
     UNORDERED,
     INSERTION_ORDER,
     ACCESS_ORDER,
@@ -100,6 +100,12 @@ enum CollectionKind {
             return OWN_RULES;
         }
         return keys.hasCharacteristics(Spliterator.ORDERED) ? INSERTION_ORDER : UNORDERED;
+    }
+
+    /** Whether the class of a collection or a map is seen to decide what it holds or finds. */
+    public static boolean hasOwnRules(Object value) {
+        return overridesRules(value.getClass())
+                || ((value instanceof Set || value instanceof Map) && of(value) == OWN_RULES);
     }
 
     /** Whether a class extends one of Java's collections, and changes what that holds or finds. */

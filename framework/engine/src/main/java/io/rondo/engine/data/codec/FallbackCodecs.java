@@ -1,5 +1,6 @@
 package io.rondo.engine.data.codec;
 
+import io.rondo.base.error.Finding;
 import io.rondo.base.log.Warnings;
 import java.util.Optional;
 
@@ -9,8 +10,10 @@ import java.util.Optional;
 public interface FallbackCodecs {
     <T> Optional<Codec<T>> find(Class<T> type);
 
-    /** Tells the job's author what such a codec does not keep. */
-    static void noticeLoss(String loss) {
-        Warnings.notice(loss + ". To keep it in a shuffle or a join, register a ValueCodec for the class.");
+    /** Refuses a value of which such a codec would not keep a part. */
+    static void refuseLoss(String loss) {
+        Warnings.refuse(
+                Finding.CHANGED_VALUE,
+                loss + ". Register a ValueCodec for the class, or mark a field that may be lost as transient.");
     }
 }

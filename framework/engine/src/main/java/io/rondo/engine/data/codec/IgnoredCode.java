@@ -1,21 +1,22 @@
 package io.rondo.engine.data.codec;
 
+import io.rondo.base.error.Finding;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.bytecode.FieldCode;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Warns of code in records and data classes that their codecs ignore, while the client's thread defines a job. */
+/**
+ * Refuses keys whose own {@code compareTo} or {@code equals} says otherwise than their encodings, by which they are sorted and grouped. It
+ * looks only while the client's thread defines a job.
+ */
 public final class IgnoredCode implements AutoCloseable {
     private static final ThreadLocal<IgnoredCode> CURRENT = new ThreadLocal<>();
 
     private final IgnoredCode outer = CURRENT.get();
-    private final Set<String> given = new HashSet<>();
+    private final Set<List<Object>> examined = new HashSet<>();
 
     private IgnoredCode() {}
 
@@ -28,106 +29,89 @@ public final class IgnoredCode implements AutoCloseable {
 
     /** Examines a type that a step sorts by. */
     static void inOrder(DataType type) {
-        for (Class<?> ignored : withIgnoredOrder(type)) {
-            String message = ignored.getName() + " is sorted by " + orderOf(ignored)
-                    + ", and its compareTo is ignored. Sort by what"
-                    + " compareTo compares, with orderBy or with a record that is not Comparable.";
-            if (Properties.of(ignored).isPresent() && FieldCode.ordersOtherwise(ignored)) {
-                warn(message);
-            } else {
-                notice(message);
-            }
-        }
-    }
-
-    /** Examines the keys of a step that can see their order, but may not depend on it. */
-    public static void inGroups(DataType type) {
-        for (Class<?> ignored : withIgnoredOrder(type)) {
-            notice("Keys of " + ignored.getName() + " are grouped and ordered by " + orderOf(ignored)
-                    + ", and its compareTo is ignored. If their order matters, use a record that is not Comparable,"
-                    + " with its components in the order of comparison, and @Descending on those to reverse.");
-        }
-    }
-
-    private static String orderOf(Class<?> type) {
-        return Properties.of(type).isPresent() ? "its components" : "its encoding";
-    }
-
-    /** The Comparable classes within a type of keys that are not Java's own. Empty unless a job is being defined. */
-    private static Set<Class<?>> withIgnoredOrder(DataType type) {
-        Set<Class<?>> found = new LinkedHashSet<>();
         if (CURRENT.get() != null) {
-            collect(type, found);
+            examine(type, 0, true);
         }
-        return found;
     }
 
-    /** The type has a codec, so it does not contain itself. */
-    private static void collect(DataType type, Set<Class<?>> found) {
+    /** Examines the class of an element that a task has met in a sort, since the program does not declare it. */
+    static void inOpenOrder(DataType type) {
+        IgnoredCode watch = watch();
+        try (watch) {
+            inOrder(type);
+        }
+    }
+
+    /** Examines keys whose first components form the groups, and whose others sort each group. */
+    public static void inSortedGroups(DataType type, int grouping) {
+        if (CURRENT.get() != null) {
+            examine(type, grouping, true);
+        }
+    }
+
+    /** Examines the keys of a reducer, which gets them in their order, but may not depend on it. */
+    public static void inReducer(DataType type) {
+        if (CURRENT.get() != null) {
+            examine(type, 0, false);
+        }
+    }
+
+    /**
+     * The type has a codec, so it does not contain itself.
+     *
+     * @param fixed the number of leading components whose order does not matter
+     * @param sorts whether the program has asked for the order
+     */
+    private static void examine(DataType type, int fixed, boolean sorts) {
         Class<?> raw = type.type();
-        if (ScalarCodecs.of(raw) != null || raw.isEnum()) {
+        if (ScalarCodecs.of(raw) != null || raw.isEnum() || raw.isSealed()) {
             return;
-        }
-        if (raw.isSealed()) {
-            for (Class<?> permitted : raw.getPermittedSubclasses()) {
-                collect(DataType.of(permitted), found);
-            }
-            return;
-        }
-        if (Comparable.class.isAssignableFrom(raw) && !raw.getName().startsWith("java.")) {
-            found.add(raw);
         }
         Optional<Properties> properties = Properties.of(raw);
+        if (Comparable.class.isAssignableFrom(raw)
+                && !raw.getName().startsWith("java.")
+                && CURRENT.get().examined.add(List.of(type, fixed, sorts))) {
+            report(raw, OrderProbe.of(type, fixed), properties.isPresent(), sorts);
+        }
         if (properties.isPresent()) {
-            for (Properties.Property property : properties.get().all()) {
-                collect(DataType.of(property.type(), type.bindings()), found);
+            List<Properties.Property> all = properties.get().all();
+            for (Properties.Property property : all.subList(Math.min(fixed, all.size()), all.size())) {
+                examine(DataType.of(property.type(), type.bindings()), 0, sorts);
             }
         } else if (StructuredCodecs.isListOrPair(raw)) {
-            type.arguments().forEach(argument -> collect(argument, found));
+            type.arguments().forEach(argument -> examine(argument, 0, sorts));
         }
     }
 
-    /** Examines a class that is encoded as its components. */
-    static void inEncoding(Properties properties, boolean key) {
-        Class<?> type = properties.owner();
-        if (CURRENT.get() == null) {
+    private static void report(Class<?> type, OrderProbe.Verdict verdict, boolean hasComponents, boolean sorts) {
+        if (verdict == OrderProbe.Verdict.SAME) {
             return;
         }
-        if (key && properties.hasArray() && properties.all().size() > 1 && Properties.declaresEquals(type)) {
-            notice("Keys of " + type.getName()
-                    + " are compared by all their components, and arrays by their contents. Its equals is ignored.");
-        }
-        if (!Properties.isKotlin(type)) {
-            return;
-        }
-        List<String> names =
-                properties.all().stream().map(Properties.Property::name).toList();
-        // An equals that compares the contents of arrays gives what the encodings give.
-        if (key && !properties.hasArray() && FieldCode.comparesOtherwise(type, names)) {
-            warn("Keys of " + type.getName() + " are compared by all their properties, and its equals is ignored."
-                    + " Make the key a data class of what must be equal.");
-        }
-        for (Field field : type.getDeclaredFields()) {
-            if (!names.contains(field.getName())
-                    && !Modifier.isTransient(field.getModifiers())
-                    && FieldCode.startsEmpty(field)) {
-                warn(
-                        "What is added to the property " + field.getName() + " of " + type.getName()
-                                + " is lost when the"
-                                + " object is copied or shuffled. Move the property into the primary constructor, or mark it @Transient.");
-            }
-        }
-    }
-
-    private static void warn(String message) {
-        if (CURRENT.get().given.add(message)) {
+        boolean isOther = verdict == OrderProbe.Verdict.OTHER;
+        String message = type.getName() + " is sorted by its " + (hasComponents ? "components" : "stored form")
+                + ", but its compareTo " + (isOther ? "gives" : "may give")
+                + " another order. Sort by a record that is not"
+                + " Comparable, whose components are what compareTo compares, in that order, with @Descending on those to reverse.";
+        if (isOther || (sorts && hasComponents)) {
+            Warnings.refuse(Finding.IGNORED_COMPARISON, message);
+        } else {
             Warnings.give(message);
         }
     }
 
-    private static void notice(String message) {
-        if (CURRENT.get().given.add(message)) {
-            Warnings.notice(message);
+    /** Examines a key that is encoded as its components. Without an array, a record's own {@code equals} leaves it without a codec. */
+    static void inKey(Properties properties) {
+        Class<?> type = properties.owner();
+        if (CURRENT.get() != null
+                && (Properties.isKotlin(type) || (properties.hasArray() && Properties.declaresEquals(type)))
+                && CURRENT.get().examined.add(List.of(type))
+                && FieldCode.comparesOtherwise(
+                        type,
+                        properties.all().stream().map(Properties.Property::name).toList())) {
+            Warnings.refuse(
+                    Finding.IGNORED_COMPARISON,
+                    "Keys of " + type.getName() + " are grouped by all their components, but its equals compares"
+                            + " otherwise. Make the key a record or data class of what must be equal.");
         }
     }
 

@@ -3,7 +3,11 @@ package io.rondo.engine.data.codec;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.codec.Descending;
 import io.rondo.api.codec.NoCodecException;
+import io.rondo.base.error.Finding;
+import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.bytecode.ByClass;
+import io.rondo.engine.data.bytecode.FieldCode;
+import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.bytecode.RecordMethods;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -35,9 +39,17 @@ import java.util.stream.Stream;
  * names.
  *
  * @param constructor takes the components as an {@code Object[]}
- * @param assigned the positions of those that the constructor may replace, and whose values can be compared
+ * @param assigned the positions of those that the constructor may replace or change, and whose values can be compared
+ * @param changesArguments whether the constructor may change a component in place
+ * @param hidden the fields that the components may not show: one behind an accessor with code, or a collection in a class's body
  */
-public record Properties(Class<?> owner, List<Property> all, MethodHandle constructor, List<Integer> assigned) {
+public record Properties(
+        Class<?> owner,
+        List<Property> all,
+        MethodHandle constructor,
+        List<Integer> assigned,
+        boolean changesArguments,
+        List<Field> hidden) {
     /** Ends the name of the field of a delegated property in Kotlin. */
     private static final String DELEGATE = "$delegate";
 
@@ -68,9 +80,14 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
      * it changes a component again, as by adding tax to a price, or refuses its own result, the fields get the components.
      */
     public Object build(Object[] components) {
+        return build(components, changesArguments ? (Object[]) UntypedCopies.of(components) : components);
+    }
+
+    /** @param arguments for the constructor: copies of the components if it {@link #changesArguments} */
+    Object build(Object[] components, Object[] arguments) {
         Object value;
         try {
-            value = construct(components);
+            value = construct(arguments);
         } catch (RuntimeException e) {
             if (assigned.isEmpty()) {
                 throw e;
@@ -88,6 +105,68 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
             }
         }
         return value;
+    }
+
+    /** A value for a trial, whose components need not be valid. */
+    Object madeUp(Object[] components) {
+        return owner.isRecord() && !PlainRecords.isPlain(owner) && hidden.isEmpty()
+                ? RecordFields.of(owner).fill(null, components, position -> true)
+                : construct(components);
+    }
+
+    /** Refuses a value that {@link #build} would not make again of its components. */
+    public void requireRebuildable(Object value) {
+        for (int i = 0; i < hidden.size(); i++) {
+            Field field = hidden.get(i);
+            Object held = get(field, value);
+            if (held == null) {
+                continue;
+            }
+            if (!owner.isRecord()
+                    && !(held instanceof Map<?, ?> map ? map.isEmpty() : ((Collection<?>) held).isEmpty())) {
+                Warnings.refuse(
+                        Finding.CHANGED_VALUE,
+                        "What was added to the property " + field.getName() + " of " + owner.getName()
+                                + " is lost when the object is copied or shuffled. Move the property into the primary"
+                                + " constructor, or mark it @Transient.");
+            } else if (owner.isRecord() && !comesBack(field, held, value)) {
+                Warnings.refuse(
+                        Finding.CHANGED_VALUE,
+                        "The accessor " + field.getName() + "() of " + owner.getName()
+                                + " gives another value than the record holds, which would replace it when the record is"
+                                + " copied or shuffled. Give that method another name, or compute the component in a static"
+                                + " factory method and let the constructor store it.");
+            }
+        }
+    }
+
+    /** Whether the accessor shows what a field holds, or the constructor undoes what the accessor does to it. */
+    private boolean comesBack(Field field, Object held, Object record) {
+        Object[] components = all.stream().map(part -> part.of(record)).toArray();
+        int position = all.stream().map(Property::name).toList().indexOf(field.getName());
+        try {
+            return same(held, components[position])
+                    || isClose(held, get(field, construct((Object[]) UntypedCopies.of(components))));
+        } catch (RuntimeException refused) {
+            return false;
+        }
+    }
+
+    private static Object get(Field field, Object value) {
+        try {
+            return field.get(value);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Whether two values are the same, or are numbers that differ only in their last digits. */
+    private static boolean isClose(Object one, Object other) {
+        return same(one, other)
+                || ((one instanceof Double || one instanceof Float)
+                        && other instanceof Number number
+                        && Math.abs(((Number) one).doubleValue() / number.doubleValue() - 1)
+                                <= ROUNDING_ULPS * (one instanceof Float ? Math.ulp(1f) : Math.ulp(1.0)));
     }
 
     private void restore(Object value, Object[] components, int position) {
@@ -109,20 +188,15 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
     /** Whether an accessor undoes what the constructor does to a number, but for its last digits. */
     private boolean cancelsOut(Object value, Property part, Object given) {
         try {
-            return (given instanceof Double || given instanceof Float)
-                    && part.of(value) instanceof Number made
-                    && Math.abs(((Number) given).doubleValue() / made.doubleValue() - 1)
-                            <= ROUNDING_ULPS * (given instanceof Float ? Math.ulp(1f) : Math.ulp(1.0))
-                    && !made.equals(field(part).get(value));
+            Object made = part.of(value);
+            return isClose(given, made) && !made.equals(field(part).get(value));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
     }
 
     private Field field(Property part) throws NoSuchFieldException {
-        Field field = owner.getDeclaredField(part.name());
-        field.setAccessible(true);
-        return field;
+        return accessible(owner.getDeclaredField(part.name()));
     }
 
     /** A key loses the scales of its decimals, which a constructor may restore. */
@@ -242,17 +316,20 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
         List<Property> all = new ArrayList<>();
         RecordComponent[] components = type.getRecordComponents();
         BitSet stored = RecordMethods.storedAsGiven(type);
+        boolean plainAccessors = stored.cardinality() == components.length || PlainRecords.hasPlainAccessors(type);
+        boolean changesArguments = !ImmutableTypes.isImmutableType(type) && RecordMethods.mayChangeArguments(type);
         List<Integer> assigned = new ArrayList<>();
+        List<Field> hidden = new ArrayList<>();
         for (int i = 0; i < components.length; i++) {
             RecordComponent component = components[i];
-            if (!stored.get(i)
-                    && (ImmutableTypes.isImmutableType(component.getType())
-                            || (component.getType().isArray()
-                                    && ImmutableTypes.isImmutableType(
-                                            component.getType().componentType()))
-                            || List.of(List.class, Set.class, Map.class, Optional.class, Date.class)
-                                    .contains(component.getType()))) {
+            boolean comparable = hasEquals(component.getType());
+            if (stored.get(i)
+                    ? changesArguments && !ImmutableTypes.isImmutableType(component.getType())
+                    : comparable || plainAccessors) {
                 assigned.add(i);
+            }
+            if (!stored.get(i) && comparable && !plainAccessors && !PlainRecords.hasPlainAccessor(component)) {
+                hidden.add(accessible(type.getDeclaredField(component.getName())));
             }
             all.add(new Property(
                     component.getName(),
@@ -265,7 +342,24 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
         }
         Class<?>[] types =
                 Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
-        return new Properties(type, all, builder(type.getDeclaredConstructor(types)), List.copyOf(assigned));
+        return new Properties(
+                type,
+                all,
+                builder(type.getDeclaredConstructor(types)),
+                List.copyOf(assigned),
+                changesArguments,
+                List.copyOf(hidden));
+    }
+
+    private static boolean hasEquals(Class<?> type) {
+        return ImmutableTypes.isImmutableType(type.isArray() ? type.componentType() : type)
+                || List.of(List.class, Set.class, Map.class, Optional.class, Date.class)
+                        .contains(type);
+    }
+
+    private static Field accessible(Field field) {
+        field.setAccessible(true);
+        return field;
     }
 
     /** Kotlin gives each property of the primary constructor a method component1, component2 and so on. */
@@ -294,7 +388,14 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
                     fields.get(i).isAnnotationPresent(Descending.class),
                     getter(method)));
         }
-        return Optional.of(new Properties(type, all, builder(type.getDeclaredConstructor(types)), List.of()));
+        List<Field> ofBody = fields(type).stream()
+                .filter(field -> !fields.contains(field)
+                        && !Modifier.isTransient(field.getModifiers())
+                        && FieldCode.startsEmpty(field))
+                .map(Properties::accessible)
+                .toList();
+        return Optional.of(
+                new Properties(type, all, builder(type.getDeclaredConstructor(types)), List.of(), false, ofBody));
     }
 
     private static Optional<Method> component(Class<?> type, int number) {
@@ -334,7 +435,7 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
         }
         return hasFurtherState(type, fields)
                 ? Optional.empty()
-                : Optional.of(new Properties(type, all, builder(constructors[0]), List.of()));
+                : Optional.of(new Properties(type, all, builder(constructors[0]), List.of(), false, List.of()));
     }
 
     /** Prefers the method, since a specialised subclass, as tuples have them, leaves the field empty. */

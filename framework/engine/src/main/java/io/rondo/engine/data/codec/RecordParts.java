@@ -47,17 +47,28 @@ public class RecordParts {
     }
 
     protected void write(Object record, ByteOutput out) {
+        properties.requireRebuildable(record);
         for (int i = 0; i < parts.length; i++) {
             parts[i].write(properties.all().get(i).of(record), out);
         }
     }
 
     protected Object read(ByteInput in) {
+        int start = in.position;
+        Object[] values = readParts(in);
+        if (!properties.changesArguments()) {
+            return properties.build(values, values);
+        }
+        in.position = start;
+        return properties.build(values, readParts(in));
+    }
+
+    private Object[] readParts(ByteInput in) {
         Object[] values = new Object[parts.length];
         for (int i = 0; i < values.length; i++) {
             values[i] = parts[i].read(in);
         }
-        return properties.build(values);
+        return values;
     }
 
     // Generated code calls these in place of the parts of primitives.

@@ -41,11 +41,17 @@ record RecordValueCodec<T>(String name, Properties properties, List<Codec<Object
     @Override
     @SuppressWarnings("unchecked")
     public T copy(T value) {
+        properties.requireRebuildable(value);
+        Object[] values = copiesOfParts(value);
+        return (T) properties.build(values, properties.changesArguments() ? copiesOfParts(value) : values);
+    }
+
+    private Object[] copiesOfParts(T value) {
         Object[] values = new Object[codecs.size()];
         for (int i = 0; i < values.length; i++) {
             values[i] = Copies.of(properties.all().get(i).of(value), codecs.get(i));
         }
-        return (T) properties.build(values);
+        return values;
     }
 
     /** A record without components has no bytes. */

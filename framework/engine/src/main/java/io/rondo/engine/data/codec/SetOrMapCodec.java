@@ -1,5 +1,6 @@
 package io.rondo.engine.data.codec;
 
+import io.rondo.base.error.Finding;
 import io.rondo.base.log.Warnings;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
@@ -40,8 +41,6 @@ final class SetOrMapCodec implements Codec<Object> {
     private final Codec<List<Object>> inTheirOrder;
     private final Codec<List<Object>> byTheirBytes;
 
-    private volatile boolean warned;
-
     /** @param parts the codec of the elements; two for a map: of keys and of values */
     SetOrMapCodec(DataType type, boolean key, List<Codec<Object>> parts) {
         this.type = type;
@@ -64,7 +63,12 @@ final class SetOrMapCodec implements Codec<Object> {
     public void write(Object value, ByteOutput out) {
         CollectionKind kind = CollectionKind.of(value);
         if (kind == CollectionKind.OWN_COMPARATOR && !key && implied != CollectionKind.NATURAL_ORDER) {
-            warnOfComparator(value);
+            Warnings.refuse(
+                    Finding.CHANGED_VALUE,
+                    "A " + value.getClass().getName() + ", declared as " + type
+                            + ", loses its comparator when it leaves"
+                            + " its task. If only its present order matters, copy it into a "
+                            + (isMap ? "LinkedHashMap." : "LinkedHashSet."));
             kind = CollectionKind.INSERTION_ORDER;
         }
         requireEncoding(value, kind);
@@ -72,15 +76,6 @@ final class SetOrMapCodec implements Codec<Object> {
         (hasOrder ? inTheirOrder : byTheirBytes).write(elementsOf(value), out);
         if (hasOrder && kind != implied) {
             out.writeByte(kind.ordinal());
-        }
-    }
-
-    private void warnOfComparator(Object value) {
-        if (!warned) {
-            warned = true;
-            Warnings.give("A " + value.getClass().getName() + ", declared as " + type
-                    + ", loses its comparator when it leaves its task. It keeps its present order, but finds its keys by"
-                    + " equals. If that is enough, copy it into a " + (isMap ? "LinkedHashMap." : "LinkedHashSet."));
         }
     }
 

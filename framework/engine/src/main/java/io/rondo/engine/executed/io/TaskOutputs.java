@@ -7,6 +7,10 @@ import io.rondo.api.io.OutputFormat;
 import io.rondo.api.io.RecordWriter;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.SinkWriter;
+import io.rondo.base.error.Finding;
+import io.rondo.base.log.Warnings;
+import io.rondo.base.text.ControlCharacters;
+import io.rondo.base.text.Excerpt;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.bytecode.PlainRecords;
@@ -18,6 +22,7 @@ import io.rondo.engine.recorded.graph.ColumnDirectories;
 import io.rondo.engine.recorded.graph.OutputPlan;
 import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.plan.compress.CompressedOutput;
+import io.rondo.plan.format.LineBreak;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,6 +39,8 @@ import java.util.stream.IntStream;
  * the last record, and closes it in any case. What a sink throws comes as a {@link ConnectorFailure}. For one thread.
  */
 public final class TaskOutputs implements Closeable {
+    private static final int SHOWN_CHARS = 100;
+
     private final StageGraph graph;
     private final Stage stage;
     private final int task;
@@ -106,7 +113,7 @@ public final class TaskOutputs implements Closeable {
                 (key, value) -> {
                     try {
                         part.file.create();
-                        writer.write(key, value);
+                        write(writer, key, value);
                     } catch (IOException e) {
                         throw unwritable(plan, e);
                     }
@@ -116,6 +123,15 @@ public final class TaskOutputs implements Closeable {
                         ? Optional.of(new OutputBatches(plan, batches, part.file))
                         : Optional.empty(),
                 () -> release(part.writer, part.file));
+    }
+
+    private static void write(RecordWriter<Object, Object> writer, Object key, Object value) throws IOException {
+        try {
+            writer.write(key, value);
+        } catch (LineBreak e) {
+            String shown = ControlCharacters.escaped(Excerpt.shortened(String.valueOf(key), SHOWN_CHARS));
+            Warnings.refuse(Finding.LINE_BREAK, e.getMessage() + " The key is " + shown + ".");
+        }
     }
 
     private record OutputBatches(OutputPlan<?, ?> plan, BatchWriter out, DeferredFile file) implements BatchWriter {
@@ -153,7 +169,7 @@ public final class TaskOutputs implements Closeable {
         return new OpenOutput(emitter, Optional.empty(), () -> {
             for (DirectoryBuffer.Directory directory; (directory = buffer.take()) != null; ) {
                 Part part = part(output, plan, directory.path() + "/");
-                directory.copyTo(part.writer::write, host::progress);
+                directory.copyTo((key, value) -> write(part.writer, key, value), host::progress);
                 release(part.writer, part.file);
             }
             release(buffer);

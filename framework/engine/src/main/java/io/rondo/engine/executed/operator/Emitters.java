@@ -3,6 +3,7 @@ package io.rondo.engine.executed.operator;
 import io.rondo.api.Emitter;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.codec.NoCodecException;
+import io.rondo.engine.data.codec.BranchCopies;
 import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.UntypedCopies;
@@ -34,8 +35,18 @@ public final class Emitters {
         return copying(types, UntypedCopies::of, out);
     }
 
+    /** The same for one of several consumers, which must not change what has no copy. */
+    static Emitter<Object, Object> copyingForBranch(StepTypes types, Emitter<Object, Object> out) {
+        BranchCopies copies = new BranchCopies();
+        Emitter<Object, Object> copying = copying(types, copies, out);
+        return (key, value) -> {
+            copying.emit(key, value);
+            copies.requireUnchanged();
+        };
+    }
+
     /** @param untyped copies what has no codec */
-    static Emitter<Object, Object> copying(
+    private static Emitter<Object, Object> copying(
             StepTypes types, UnaryOperator<Object> untyped, Emitter<Object, Object> out) {
         Optional<UnaryOperator<Object>> keys = copies(types.keys(), untyped);
         Optional<UnaryOperator<Object>> values = copies(types.values(), untyped);

@@ -3,7 +3,6 @@ package io.rondo.engine.executed.operator;
 import io.rondo.api.Emitter;
 import io.rondo.api.Function1;
 import io.rondo.api.Function2;
-import io.rondo.engine.data.codec.BranchCopies;
 import io.rondo.engine.data.codec.Pair;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
@@ -25,7 +24,7 @@ public final class Operators {
             case TO_OBJECTS -> context.asObjects(context.input());
             case COPY -> forwarding(Emitters.copying(context.step().types(), context.objects()));
             case COPY_FOR_BRANCH ->
-                forwarding(Emitters.copying(context.step().types(), new BranchCopies(), context.objects()));
+                forwarding(Emitters.copyingForBranch(context.step().types(), context.objects()));
             case LIMIT -> new LimitOperator(context);
 
             case MAPPER -> MapperOperator.of(context);

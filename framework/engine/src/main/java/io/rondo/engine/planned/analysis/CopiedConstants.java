@@ -1,6 +1,6 @@
 package io.rondo.engine.planned.analysis;
 
-import io.rondo.api.IllegalPlan;
+import io.rondo.base.error.Finding;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.recorded.graph.Form;
@@ -17,8 +17,8 @@ import java.util.Set;
  * Refuses a plan that compares a record with a constant by {@code ==} after a shuffle or a join, through which the
  * constant itself may have come. What arrives there is a copy, so the comparison would silently be false.
  *
- * <p>Two cases only get a warning, since there the comparison is often a harmless shortcut: in a fold, as in
- * {@code if (other == ZERO) return this}, and in a class that is no record, which a library may have generated.
+ * <p>In a fold it is only a warning, since there the comparison is often a harmless shortcut, as in
+ * {@code if (other == ZERO) return this}.
  */
 public final class CopiedConstants {
     private CopiedConstants() {}
@@ -34,7 +34,7 @@ public final class CopiedConstants {
                         .forEach((constant, isCopy) -> copied.merge(constant, isCopy || moves, Boolean::logicalOr));
             }
             for (Constant constant : effects.of(step).constantsCompared()) {
-                if (copied.getOrDefault(constant, false)) {
+                if (copied.getOrDefault(constant, false) && !isOfProtobuf(constant.type())) {
                     report(step, constant);
                 }
             }
@@ -65,14 +65,22 @@ public final class CopiedConstants {
         return type.isAssignableFrom(record);
     }
 
+    /** Its generated code compares each message with the default instance, only to save a copy. */
+    private static boolean isOfProtobuf(Class<?> type) {
+        return type.getSuperclass() != null
+                && type.getSuperclass().getPackageName().equals("com.google.protobuf");
+    }
+
     private static void report(Step step, Constant constant) {
         String remedy = constant instanceof Constant.InField ? "Write " + constant.name() + ".equals(…)" : "Use equals";
+        remedy += constant.type().isRecord() ? "" : ", in a class that has its own equals";
         String message = step.shown() + " compares a " + constant.type().getName() + " with " + constant.name()
                 + " by == or !=, after a shuffle or join that has made copies of the records. " + remedy
                 + ", or compare before that step.";
-        if (constant.type().isRecord() && !step.folds()) {
-            throw new IllegalPlan(message);
+        if (step.folds()) {
+            Warnings.give(message);
+        } else {
+            Warnings.refuse(Finding.IGNORED_COMPARISON, message);
         }
-        Warnings.give(message);
     }
 }

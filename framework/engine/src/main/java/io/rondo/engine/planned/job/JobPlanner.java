@@ -96,7 +96,7 @@ public final class JobPlanner {
         PlanEffects effects = stateful.effects();
         checkFiles(request.files());
         EmittingThreads.refuse(plan, effects);
-        LostOrders.warn(plan);
+        LostOrders.check(plan);
         ClockReads.warn(request.program().program().getClass());
         CopiedConstants.refuse(plan, effects);
 

@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.job;
 
+import io.rondo.base.error.Finding;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
@@ -7,17 +8,15 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.Step;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
 /**
- * Warns of a sort whose order a later step throws away before the records are written, shown or limited. Where the
- * result is likely right, it gives a notice.
+ * Refuses a {@code limit} after a step that has thrown away the order of a sort, since it would take other records than the first.
+ * Without a limit, such a sort changes no row, and gets a notice if it has no other use.
  */
 final class LostOrders {
     private static final Set<String> SORTS = Set.of("sortedBy", "sortedByDescending", "orderBy");
-    private static final Set<String> ASCENDING = Set.of("sorted", "sortedBy");
     private static final Set<String> SELECTIONS = Set.of("top", "bottom", "limit", "show");
 
     /**
@@ -39,43 +38,39 @@ final class LostOrders {
     private final BitSet used = new BitSet();
 
     private final List<Order> lostBeforeEnd = new ArrayList<>();
-    private final Set<String> warnings = new LinkedHashSet<>();
 
     private LostOrders(JobPlan plan) {
         this.plan = plan;
         this.orders = new Order[plan.steps().size()];
     }
 
-    static void warn(JobPlan plan) {
-        new LostOrders(plan).find().forEach(Warnings::give);
+    static void check(JobPlan plan) {
+        new LostOrders(plan).check();
     }
 
-    private Set<String> find() {
+    private void check() {
         for (Step step : plan.neededSteps()) {
             if (!step.inputs().isEmpty()) {
-                orders[step.id()] = after(step, orders[step.inputs().get(0)]);
+                orders[step.id()] = after(step, before(step));
             }
         }
         for (Order order : lostBeforeEnd) {
-            if (!used.get(order.sort.id())) {
-                if (isLikelyMeant(order)) {
-                    Warnings.notice(message(order));
-                } else {
-                    warnings.add(message(order));
-                }
+            if (!order.selects && !used.get(order.sort.id())) {
+                Warnings.notice(loss(order) + ", so its records come in any order. Sort after that step, or sort each"
+                        + " group with groupBy(…).sortedBy(…).");
             }
         }
-        return warnings;
     }
 
-    /**
-     * Whether the program probably needs no order: the result of a group rarely depends on one, a sort that has chosen
-     * the records has done its work, and an ascending sort before {@code distinct} is the shell's {@code sort | uniq}.
-     */
-    private static boolean isLikelyMeant(Order order) {
-        return groups(order.lostAt)
-                || order.selects
-                || (order.lostAt.verb().equals("distinct") && ASCENDING.contains(order.sort.verb()));
+    /** The order of the first input, or else that of another which was sorted for nothing but its order. */
+    private Order before(Step step) {
+        for (int input : step.inputs()) {
+            Order order = orders[input];
+            if (order != null && (input == step.inputs().get(0) || !order.selects)) {
+                return order;
+            }
+        }
+        return null;
     }
 
     private Order after(Step step, Order order) {
@@ -117,7 +112,10 @@ final class LostOrders {
         if (order == null || !step.verb().equals("limit")) {
             return order;
         } else if (order.lostAt != null) {
-            warnings.add(message(order));
+            Warnings.refuse(
+                    Finding.LOST_ORDER,
+                    loss(order) + ", so " + step.shown()
+                            + " would take any records instead of the first. Sort again right before the limit.");
             return null;
         }
         used.set(order.sort.id());
@@ -139,8 +137,7 @@ final class LostOrders {
                         && (gather.reduces() || gather.format().fold().isPresent()));
     }
 
-    private static String message(Order order) {
-        return order.lostAt.shown() + " does not keep the order of " + order.sort.shown()
-                + ", so its records come in any order. Sort after that step, or sort each group with groupBy(…).sortedBy(…).";
+    private static String loss(Order order) {
+        return order.lostAt.shown() + " does not keep the order of " + order.sort.shown();
     }
 }

@@ -5,14 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.api.codec.Descending;
 import io.rondo.api.codec.NoCodecException;
+import io.rondo.base.error.Finding;
+import io.rondo.base.error.RondoException;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.Utf8;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Currency;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** Encoded values are restored, and their encodings have the order of the values. */
 class CodecsTest {
@@ -323,11 +326,57 @@ class CodecsTest {
     @Test
     void aComponentThatBothItsConstructorAndItsAccessorChangeIsRefused() {
         for (Codec<Shifted> codec : List.of(Codecs.key(Shifted.class), Codecs.value(Shifted.class))) {
-            byte[] bytes = encode(codec, new Shifted(3));
-            String refusal =
-                    assertThrows(IllegalPlan.class, () -> decode(codec, bytes)).getMessage();
-            assertTrue(refusal.contains(Shifted.class.getName() + " changes its component value"), refusal);
+            assertChanged("accessor value() of " + Shifted.class.getName(), () -> encode(codec, new Shifted(3)));
         }
+    }
+
+    private static void assertChanged(String part, Executable move) {
+        RondoException refusal = assertThrows(RondoException.class, move);
+        assertEquals(Finding.CHANGED_VALUE.code(), refusal.code());
+        assertTrue(refusal.getMessage().contains(part), refusal.getMessage());
+    }
+
+    record Masked(String number) {
+        Masked {
+            number = number.strip();
+        }
+
+        @Override
+        public String number() {
+            return "****" + number.substring(4);
+        }
+    }
+
+    @Test
+    void aMaskDoesNotReplaceTheValue() {
+        Codec<Masked> codec = Codecs.value(Masked.class);
+        assertChanged("accessor number()", () -> encode(codec, new Masked("12345678")));
+        assertChanged("accessor number()", () -> codec.copy(new Masked("12345678")));
+    }
+
+    @SuppressWarnings("ArrayRecordComponent")
+    record InPlace(List<String> trail, long[] counts) {
+        InPlace {
+            trail.add("made");
+            raise(counts);
+        }
+
+        private static void raise(long[] counts) {
+            counts[0]++;
+        }
+
+        String all() {
+            return trail + Arrays.toString(counts);
+        }
+    }
+
+    @Test
+    void whatAConstructorChangesInPlaceIsChangedOnce() {
+        InPlace made = new InPlace(new ArrayList<>(), new long[1]);
+        Codec<InPlace> codec = Codecs.key(InPlace.class);
+        assertEquals("[made][1]", decode(codec, encode(codec, made)).all());
+        assertEquals("[made][1]", ((InPlace) new BranchCopies().apply(made)).all());
+        assertEquals("[made][1]", made.all());
     }
 
     @Test

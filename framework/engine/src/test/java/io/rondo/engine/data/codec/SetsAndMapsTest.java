@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import java.time.DayOfWeek;
 import java.util.AbstractMap;
@@ -191,14 +192,16 @@ class SetsAndMapsTest {
     }
 
     @Test
-    void aPlainMapWithAnotherComparatorKeepsItsPresentOrderAndWarns() {
+    void aPlainMapWithAnotherComparatorIsRefusedOrKeepsItsPresentOrder() {
         Map<String, Integer> byLength = filled(new TreeMap<>(BY_LENGTH));
         for (Map<String, Integer> map : List.of(byLength, Collections.unmodifiableMap(byLength))) {
-            try (Warnings.Watch warnings = Warnings.watch()) {
+            Exception refusal = assertThrows(RondoException.class, () -> sent(Headers.class, new Headers(map, 0)));
+            assertTrue(refusal.getMessage().contains("loses its comparator"), refusal::getMessage);
+            Warnings.Watch accepting = Warnings.watch(Map.of("rondo.accept", "changed-value"));
+            try (accepting) {
                 assertEquals(
                         "{a=1, bb=2, Ccc=3}",
                         sent(Headers.class, new Headers(map, 0)).byName.toString());
-                assertTrue(warnings.given().toString().contains("loses its comparator"), warnings.given()::toString);
             }
         }
     }
