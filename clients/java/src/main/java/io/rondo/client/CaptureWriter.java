@@ -15,6 +15,7 @@ import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
+import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -50,13 +51,18 @@ final class CaptureWriter {
     private final Map<Class<?>, Integer> classes = new HashMap<>();
     private final Map<Class<?>, Codec<Object>> codecs = new HashMap<>();
 
+    /** That of the lambda. Tasks have its classes, but may lack those of a library. */
+    private final ProtectionDomain program;
+
     private int depth;
 
-    private CaptureWriter() {}
+    private CaptureWriter(ProtectionDomain program) {
+        this.program = program;
+    }
 
     /** @throws IllegalPlan if a captured value cannot be encoded */
     static byte[] encode(Object lambda) throws IOException {
-        CaptureWriter writer = new CaptureWriter();
+        CaptureWriter writer = new CaptureWriter(lambda.getClass().getProtectionDomain());
         writer.write(lambda);
         return writer.bytes.toByteArray();
     }
@@ -162,13 +168,23 @@ final class CaptureWriter {
         }
     }
 
-    /** Whether a plain collection with the same elements would answer otherwise. */
-    private static boolean needsItsClass(Object container) {
+    /** Whether a plain collection with the same elements may answer otherwise. */
+    private boolean needsItsClass(Object container) {
         if (container instanceof java.util.Properties properties
                 && !properties.keySet().containsAll(properties.stringPropertyNames())) {
             return true;
         }
-        return CollectionKind.hasOwnRules(container);
+        return CollectionKind.hasOwnRules(container)
+                || (container.getClass().getProtectionDomain().equals(program) && survivesCodec(container));
+    }
+
+    private static boolean survivesCodec(Object container) {
+        try {
+            Codec<Object> codec = Codecs.value(DataType.of(container.getClass()));
+            return container.equals(codec.decode(codec.encode(container)));
+        } catch (RuntimeException refused) {
+            return false;
+        }
     }
 
     private void writeCollection(Collection<?> collection) throws IOException {

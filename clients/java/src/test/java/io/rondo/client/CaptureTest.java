@@ -11,6 +11,7 @@ import java.io.Serializable;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.AbstractMap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -149,13 +150,28 @@ class CaptureTest {
         }
     }
 
+    static final class Echo extends AbstractMap<String, Object> {
+        @Override
+        public Object get(Object key) {
+            return key;
+        }
+
+        @Override
+        public Set<Entry<String, Object>> entrySet() {
+            return Set.of();
+        }
+    }
+
     @Test
     void aCollectionKeepsItsRulesAndItsDefaults() throws IOException {
         Properties defaults = new Properties();
         defaults.setProperty("a", "default");
         Properties properties = new Properties(defaults);
         Map<String, Integer> map = new Lenient();
-        assertEquals(List.of("default", 7), copied(() -> List.of(properties.getProperty("a"), map.get("a"))));
+        Map<String, Object> echo = new Echo();
+        assertEquals(
+                List.of("default", 7, "a"),
+                copied(() -> List.of(properties.getProperty("a"), map.get("a"), echo.get("a"))));
     }
 
     @Test
