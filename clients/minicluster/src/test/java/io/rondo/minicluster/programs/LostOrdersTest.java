@@ -27,6 +27,9 @@ class LostOrdersTest {
         assertLost("^join .* top ", all -> joined(all.top(2, n -> n), all).limit(1));
         assertLost(
                 "^join .* sortedBy ", all -> joined(all, all.sortedBy(n -> n)).limit(1));
+        assertLost(
+                "^distinct .* show ",
+                all -> all.sortedBy(n -> n).map(n -> -n).distinct().show(1));
         assertLost("^union ", all -> all.sortedBy(n -> n).union(all).limit(1));
         assertLost(
                 "order of sortedBy ",
@@ -38,6 +41,7 @@ class LostOrdersTest {
         ofSteps(all -> all.union(all).sortedByDescending(n -> n).distinct().limit(2))
                 .assertQuietly("3", "2");
         ofSteps(all -> all.union(all).sortedBy(n -> n).distinct().limit(5000)).assertQuietly("1", "2", "3");
+        ofSteps(all -> all.sortedBy(n -> n).distinct().show(1).limit(1)).assertQuietly("1");
         ofSteps(all -> all.sortedBy(n -> n).distinct().limit(0)).assertQuietly();
     }
 

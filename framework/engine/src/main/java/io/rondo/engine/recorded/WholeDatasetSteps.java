@@ -156,21 +156,27 @@ final class WholeDatasetSteps {
 
     /**
      * The first records as they are: those of the first task, then those of the second. That keeps the order of a
-     * sort, whose tasks have the ranges in turn. A sort that {@code distinct} has undone is moved behind it.
+     * sort, whose tasks have the ranges in turn.
      *
      * @param last the shuffle that the records come straight from; null if there is none
      */
     static Flow limit(Flow flow, LastShuffle last, int count) {
+        return selected("limit", flow, last, count)
+                .or(() -> afterDistinct(flow, last)
+                        .map(sort -> inTurn("limit", sortedBy(sort.verb(), sort.input(), sort.order(), 0), count)))
+                .orElseGet(() -> inTurn("limit", flow, count));
+    }
+
+    /** The sort that a {@code distinct} has just undone, moved behind it. */
+    private static Optional<LastShuffle.Sort> afterDistinct(Flow flow, LastShuffle last) {
         if (last instanceof LastShuffle.ByOtherKey shuffle
                 && shuffle.undone() != null
                 && flow.plan().isKnownToSubmitter(SORTS_AFTER_DISTINCT)) {
             LastShuffle.Sort sort = shuffle.undone();
-            Flow values = distinct(sort.input().calling("distinct", ""), 0);
-            return count > 0 && count <= MAX_SELECTED
-                    ? first("limit", values, count, sort.order())
-                    : inTurn("limit", sortedBy(sort.verb(), values, sort.order(), 0), count);
+            return Optional.of(
+                    new LastShuffle.Sort(sort.verb(), distinct(sort.input().calling("distinct", ""), 0), sort.order()));
         }
-        return selected("limit", flow, last, count).orElseGet(() -> inTurn("limit", flow, count));
+        return Optional.empty();
     }
 
     /** The first records of a sort, found without it. Empty unless they come straight from one, and are few. */
@@ -187,6 +193,7 @@ final class WholeDatasetSteps {
                 return Optional.of(
                         first(verb, sort.input().replacing(flow), count, RecordOrder.byKeys(flow.keyType())));
             }
+            return afterDistinct(flow, last).map(sort -> first(verb, sort.input(), count, sort.order()));
         }
         return Optional.empty();
     }

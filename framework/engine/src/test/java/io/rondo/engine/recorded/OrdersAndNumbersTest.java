@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.api.SortOrder;
 import io.rondo.api.Text;
 import io.rondo.api.local.LocalJobRunner;
+import io.rondo.base.error.RondoException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -114,8 +114,8 @@ class OrdersAndNumbersTest {
     @Test
     @SuppressWarnings("ReferenceEquality")
     void aConstantIsNotComparedAfterItHasWaited() {
-        IllegalPlan refusal = assertThrows(
-                IllegalPlan.class,
+        RondoException refusal = assertThrows(
+                RondoException.class,
                 () -> collect(plan ->
                         numbers(plan, 1, 1).map(value -> Row.NONE).rowNumber((row, number) -> row == Row.NONE)));
         assertTrue(refusal.getMessage().contains("NONE.equals"), refusal.getMessage());

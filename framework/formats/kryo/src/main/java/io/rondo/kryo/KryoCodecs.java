@@ -6,6 +6,7 @@ import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import com.esotericsoftware.kryo.util.DefaultInstantiatorStrategy;
 import io.rondo.api.IllegalPlan;
+import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.FallbackCodecs;
 import io.rondo.engine.data.codec.RegisteredCodec;
@@ -207,7 +208,10 @@ public final class KryoCodecs implements FallbackCodecs {
             }
         }
 
-        private IllegalArgumentException refusal(RuntimeException e) {
+        private RuntimeException refusal(RuntimeException e) {
+            if (e.getCause() instanceof RondoException finding) {
+                return finding;
+            }
             return new IllegalArgumentException(notSerialisable(type, Encoding.reasonOf(e)), e);
         }
 

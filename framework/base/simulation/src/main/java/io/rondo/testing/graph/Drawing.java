@@ -70,6 +70,8 @@ final class Drawing {
             Kind.NUMBERED,
             Kind.SHOW);
 
+    private static final Set<Kind> SORTS = Set.of(Kind.SORTED, Kind.SORTED_BY, Kind.TOP);
+
     private final SplittableRandom random;
     private final List<Code> catalogue;
     private final Path effects;
@@ -239,7 +241,7 @@ final class Drawing {
             case TOP -> top(rows);
             case LIMIT -> limit(rows);
             case NUMBERED -> numbered(rows);
-            case SHOW -> counting(1, new Step(kind, rows));
+            case SHOW -> mayLoseOrder(rows) ? step(Kind.FILTER, rows) : counting(1, new Step(kind, rows));
             case ASOF_JOIN, ASOF_LEFT_JOIN -> oneIn(2) ? asof(kind, rows, pick(open)) : asof(kind, pick(open), rows);
             case AGGREGATE_OF_ALL -> aggregateOfAll(rows, measures(rows));
             case JOIN, LEFT_JOIN, FULL_JOIN, SEMI_JOIN, ANTI_JOIN, COGROUP, LOOKUP, LOOKUP_IN_REDUCER ->
@@ -390,7 +392,7 @@ final class Drawing {
 
     /** Of records that are not sorted any may stay, so these are only counted. */
     private Step limit(Step rows) {
-        boolean sorted = !oneIn(4) || followsSort(rows);
+        boolean sorted = !oneIn(4) || mayLoseOrder(rows);
         Step input =
                 sorted ? sort(new Step(Kind.SORTED_BY, keyBy(key(rows), rows)), code(Role.TOTAL_ORDER, rows)) : rows;
         Step limit = new Step(Kind.LIMIT, oneIn(2) ? perRecord(input) : input);
@@ -399,12 +401,16 @@ final class Drawing {
         return sorted ? limit : aggregateOfAll(limit, List.of(new Measure(Statistic.COUNT, Catalogue.DIGEST)));
     }
 
-    /** A limit is refused if a step has thrown away the order of an earlier sort. */
+    /** A limit or a show is refused if a step has thrown away the order of an earlier sort. */
+    private static boolean mayLoseOrder(Step step) {
+        if (step == null || SORTS.contains(step.kind)) {
+            return false;
+        }
+        return IN_TURN.contains(step.kind) ? mayLoseOrder(step.input) : followsSort(step);
+    }
+
     private static boolean followsSort(Step step) {
-        return step != null
-                && (List.of(Kind.SORTED, Kind.SORTED_BY, Kind.TOP).contains(step.kind)
-                        || followsSort(step.input)
-                        || followsSort(step.other));
+        return step != null && (SORTS.contains(step.kind) || followsSort(step.input) || followsSort(step.other));
     }
 
     private Step aggregateOfAll(Step rows, List<Measure> measures) {

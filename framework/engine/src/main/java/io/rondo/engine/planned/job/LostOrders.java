@@ -6,14 +6,14 @@ import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.Step;
-import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Refuses a {@code limit} after a step that has thrown away the order of a sort, since it would take other records than the first.
- * Without a limit, such a sort changes no row, and gets a notice if it has no other use.
+ * The same holds for a {@code show}, if the sort has no other use. Before an output, such a sort changes no row, and gets a notice.
  */
 final class LostOrders {
     private static final Set<String> SORTS = Set.of("sortedBy", "sortedByDescending", "orderBy");
@@ -37,7 +37,8 @@ final class LostOrders {
     /** The sorts whose order reaches a step that can tell. */
     private final BitSet used = new BitSet();
 
-    private final List<Order> lostBeforeEnd = new ArrayList<>();
+    /** By the ids of the outputs and shows. */
+    private final Map<Integer, Order> lostBeforeEnd = new TreeMap<>();
 
     private LostOrders(JobPlan plan) {
         this.plan = plan;
@@ -54,12 +55,17 @@ final class LostOrders {
                 orders[step.id()] = after(step, before(step));
             }
         }
-        for (Order order : lostBeforeEnd) {
-            if (!order.selects && !used.get(order.sort.id())) {
+        lostBeforeEnd.forEach((end, order) -> {
+            if (order.selects || used.get(order.sort.id())) {
+                return;
+            }
+            if (plan.steps().get(end).form() instanceof Form.Print) {
+                refuse(order, "show");
+            } else {
                 Warnings.notice(loss(order) + ", so its records come in any order. Sort after that step, or sort each"
                         + " group with groupBy(…).sortedBy(…).");
             }
-        }
+        });
     }
 
     /** The order of the first input, or else that of another which was sorted for nothing but its order. */
@@ -86,7 +92,7 @@ final class LostOrders {
         if (order == null) {
             return null;
         } else if (action.isEnd() && !step.verb().equals("check") && order.lostAt != null) {
-            lostBeforeEnd.add(order);
+            lostBeforeEnd.put(step.id(), order);
         } else if (order.lostAt == null && seesOrder(step)) {
             used.set(order.sort.id());
         } else if (groups(step)) {
@@ -112,10 +118,7 @@ final class LostOrders {
         if (order == null || !step.verb().equals("limit")) {
             return order;
         } else if (order.lostAt != null) {
-            Warnings.refuse(
-                    Finding.LOST_ORDER,
-                    loss(order) + ", so " + step.shown()
-                            + " would take any records instead of the first. Sort again right before the limit.");
+            refuse(order, step.shown());
             return null;
         }
         used.set(order.sort.id());
@@ -135,6 +138,12 @@ final class LostOrders {
                 || (step.action() instanceof Action.Gather gather
                         && !step.verb().equals("distinct")
                         && (gather.reduces() || gather.format().fold().isPresent()));
+    }
+
+    private static void refuse(Order order, String taker) {
+        Warnings.refuse(
+                Finding.LOST_ORDER,
+                loss(order) + ", so " + taker + " would take any records instead of the first. Sort right before it.");
     }
 
     private static String loss(Order order) {
