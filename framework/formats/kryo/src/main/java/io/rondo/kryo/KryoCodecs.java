@@ -6,7 +6,6 @@ import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import com.esotericsoftware.kryo.util.DefaultInstantiatorStrategy;
 import io.rondo.api.IllegalPlan;
-import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.FallbackCodecs;
 import io.rondo.engine.data.codec.RegisteredCodec;
@@ -208,10 +207,8 @@ public final class KryoCodecs implements FallbackCodecs {
             }
         }
 
-        private RuntimeException refusal(RuntimeException e) {
-            if (e.getCause() instanceof RondoException finding) {
-                return finding;
-            }
+        private IllegalArgumentException refusal(RuntimeException e) {
+            FallbackCodecs.throwRefusalIn(e);
             return new IllegalArgumentException(notSerialisable(type, Encoding.reasonOf(e)), e);
         }
 

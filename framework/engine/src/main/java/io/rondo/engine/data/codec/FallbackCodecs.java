@@ -1,6 +1,7 @@
 package io.rondo.engine.data.codec;
 
 import io.rondo.base.error.Finding;
+import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import java.util.Optional;
 
@@ -9,6 +10,13 @@ import java.util.Optional;
  */
 public interface FallbackCodecs {
     <T> Optional<Codec<T>> find(Class<T> type);
+
+    /** Throws a refusal that such a codec's library has wrapped, so that it keeps its code. */
+    static void throwRefusalIn(RuntimeException failure) {
+        if (failure.getCause() instanceof RondoException refusal) {
+            throw refusal;
+        }
+    }
 
     /** Refuses a value of which such a codec would not keep a part. */
     static void refuseLoss(String loss) {
