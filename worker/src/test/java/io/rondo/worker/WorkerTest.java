@@ -217,7 +217,9 @@ class WorkerTest {
         int steps = Plans.define(new Count(), List.of("in", "out")).steps().size();
         List<JobSizes.StepSize> each = Collections.nCopies(steps, new JobSizes.StepSize(1, 1, List.of()));
         EarlierSizes sizes = new EarlierSizes(List.of(1), each, 0, 1 << 20, 16, true, true, List.of(), true);
-        store.put("/job", Wire.of(JobFile.class).encode(new JobFile(splits, sizes, List.of(), List.of(), null)));
+        store.put(
+                "/job",
+                Wire.of(JobFile.class).encode(new JobFile(splits, sizes, List.of(), List.of(), null, null, null)));
         master.start(map(0, 0));
         Report.Failed failed = master.awaitReport(Report.Failed.class);
         assertEquals("wrong-version", failed.code());

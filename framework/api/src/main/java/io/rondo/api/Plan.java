@@ -45,10 +45,7 @@ public interface Plan {
      * The time at which the job was submitted, by the client's clock and in whole milliseconds. It is the same in every
      * task and attempt. Call it in {@code define}, and let functions capture the result.
      *
-     * <p>A program that reads the clock itself gets a warning, because each task would see another time. The check covers
-     * {@code define}, the helpers that it calls and the class's initializers, but not jobs that are lambdas. If the time is
-     * only logged, is read under a condition, or gives only a year or a month, the job gets a notice, which
-     * {@code --fail-on-warning} lets pass.
+     * <p>Each task runs {@code define} again, so a job fails if a step uses a time that {@code define} has taken from the clock.
      */
     Instant startTime();
 
@@ -61,7 +58,7 @@ public interface Plan {
 
     /**
      * The values of a list, keyed by their positions in it. One task reads them in their order, and hands on copies of
-     * mutable ones. That task runs {@code define} again, which must make the same list there.
+     * mutable ones. That task runs {@code define} again, and fails the job if it gets other values.
      *
      * @param values may have nulls
      */

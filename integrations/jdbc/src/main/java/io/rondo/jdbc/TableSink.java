@@ -145,6 +145,11 @@ record TableSink<R>(Database database, String table, RowType<R> type, LoadRules 
     }
 
     @Override
+    public boolean keepsRows() {
+        return !mode.replaced().equals(LoadRules.ALL_ROWS);
+    }
+
+    @Override
     public Effect effect() {
         if (!mode.replaced().isEmpty()) {
             return Effect.REPLACES;

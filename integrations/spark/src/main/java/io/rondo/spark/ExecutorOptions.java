@@ -1,19 +1,17 @@
 package io.rondo.spark;
 
 import io.rondo.base.config.JavaOptions;
+import io.rondo.base.config.JvmDefaults;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.log.Warnings;
 import io.rondo.jobmaster.client.protocol.TaskRequests;
-import io.rondo.jobmaster.client.submit.TaskSurroundings;
 import io.rondo.worker.host.JvmFlags;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Gives Spark's executors what Rondo's own tasks would have, and names each setting of a job that Spark cannot follow. Immutable. */
 final class ExecutorOptions {
@@ -21,7 +19,6 @@ final class ExecutorOptions {
     static final String DEFAULTS = "spark.executor.defaultJavaOptions";
 
     private static final String EXTRA = "spark.executor.extraJavaOptions";
-    private static final String VARIABLE = "spark.executorEnv.";
 
     /**
      * With these, an executor may not start: Spark sizes the heap and refuses its own settings, and a file or directory may exist only
@@ -83,6 +80,7 @@ final class ExecutorOptions {
     String defaults() {
         List<String> options = new ArrayList<>(JvmFlags.ofOperators());
         options.add("-Dfile.encoding=UTF-8");
+        ofDriver().ifPresent(driver -> options.addAll(driver.options()));
         options.addAll(carried);
         return JavaOptions.join(options) + " " + spark.getOrDefault(DEFAULTS, "");
     }
@@ -113,29 +111,17 @@ final class ExecutorOptions {
                 : engine.inForce(key).origin().equals("command line");
     }
 
-    /** Empty if the tasks are threads of the driver. */
-    Optional<TaskSurroundings> surroundings() {
+    /** The defaults of this JVM that no option for executors overrules. Empty if the tasks are threads of the driver. */
+    Optional<JvmDefaults> ofDriver() {
         if (runsTasksInDriver()) {
             return Optional.empty();
         }
-        Map<String, String> variables = new HashMap<>();
-        spark.forEach((key, value) -> {
-            if (key.startsWith(VARIABLE)) {
-                variables.put(key.substring(VARIABLE.length()), value);
-            }
-        });
-        // Spark puts its files into the working directory of each executor.
-        List<String> files = Stream.of("spark.files", "spark.yarn.dist.files")
-                .flatMap(key -> Stream.of(spark.getOrDefault(key, "").split(",")))
-                .map(uri -> uri.substring(uri.lastIndexOf('/') + 1))
-                .toList();
         List<String> options = new ArrayList<>(carried);
         try {
             options.addAll(JavaOptions.split(ofSpark()));
         } catch (IllegalArgumentException escapedQuote) {
-            // Spark has more ways to quote. At worst, a hint then names a property that the tasks have.
+            // Spark has more ways to quote. At worst, a task then refuses a default that such an option has chosen.
         }
-        return Optional.of(new TaskSurroundings(
-                variables, options, files::contains, !"cluster".equals(spark.get("spark.submit.deployMode"))));
+        return Optional.of(JvmDefaults.ofThisJvm(options));
     }
 }

@@ -1,5 +1,6 @@
 package io.rondo.spark;
 
+import io.rondo.base.config.JvmDefaults;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
@@ -21,9 +22,12 @@ import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.engine.planned.job.PlannedOutput;
 import io.rondo.engine.planned.job.ReducerCount;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.submit.Artifacts;
 import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.jobmaster.client.submit.TaskSurroundings;
+import io.rondo.spark.task.JobDescription;
 import io.rondo.spark.task.SparkStorages;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -89,8 +93,9 @@ public final class SparkEngine implements Engine {
         RunStart start = new RunStart(new RunSites(this::storage, settings, Clock.SYSTEM), lastStep);
         driver.options().noteIgnored(request.settings());
         PlannedJob planned = plan(withSlots(request), start);
-        JobSubmission submission = JobPreparation.submission(
-                request, planned, new Artifacts(null, true), driver.options().surroundings());
+        Optional<JvmDefaults> defaults = driver.options().ofDriver();
+        JobFile file = JobFile.of(planned, defaults.map(any -> TaskSurroundings.of(request, planned, this::storage)));
+        JobSubmission submission = JobPreparation.submission(request, planned, new Artifacts(null, true), defaults);
         if (!submission.speculation() && driver.spark().getConf().getBoolean("spark.speculation", false)) {
             throw RondoException.user(
                     "engine-unfit",
@@ -98,7 +103,7 @@ public final class SparkEngine implements Engine {
                             + " Set spark.speculation=false.");
         }
         submission.code().jars().forEach(driver::ship);
-        return new PreparedJob(submission.outputs(), () -> start(planned, submission, start));
+        return new PreparedJob(submission.outputs(), () -> start(planned, new JobDescription(submission, file), start));
     }
 
     /**
@@ -159,7 +164,8 @@ public final class SparkEngine implements Engine {
         };
     }
 
-    private synchronized String start(PlannedJob planned, JobSubmission submission, RunStart start) {
+    private synchronized String start(PlannedJob planned, JobDescription job, RunStart start) {
+        JobSubmission submission = job.submission();
         Optional<JobStatus> done = start.done(submission);
         JobWatch watch;
         if (done.isPresent()) {
@@ -167,7 +173,7 @@ public final class SparkEngine implements Engine {
         } else {
             started++;
             watch = new JobWatch("spark-" + started, submission);
-            driver.execute(new SparkJob(driver, planned, submission, watch, start.commit(submission)));
+            driver.execute(new SparkJob(driver, planned, job, watch, start.commit(submission)));
         }
         if (jobs.size() >= MAX_HISTORY) {
             jobs.values().stream().filter(JobWatch::ended).findFirst().ifPresent(oldest -> jobs.remove(oldest.job()));

@@ -10,8 +10,8 @@ import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.recorded.Advice;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
-import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.spark.shared.TaskFailed;
+import io.rondo.spark.task.JobDescription;
 import java.io.IOException;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
@@ -24,15 +24,15 @@ final class SparkJob implements Runnable {
 
     private final SparkDriver driver;
     private final PlannedJob planned;
-    private final JobSubmission submission;
+    private final JobDescription description;
     private final JobWatch watch;
     private final DriverCommit outputs;
     private final ChosenAttempts attempts = new ChosenAttempts();
 
-    SparkJob(SparkDriver driver, PlannedJob planned, JobSubmission submission, JobWatch watch, DriverCommit outputs) {
+    SparkJob(SparkDriver driver, PlannedJob planned, JobDescription description, JobWatch watch, DriverCommit outputs) {
         this.driver = driver;
         this.planned = planned;
-        this.submission = submission;
+        this.description = description;
         this.watch = watch;
         this.outputs = outputs;
     }
@@ -43,7 +43,7 @@ final class SparkJob implements Runnable {
             watch.checkKilled(); // it may have waited for a thread
             outputs.reserve(watch.job());
             enter(JobState.RUNNING);
-            new StageRun(driver, planned, submission, watch, attempts).run();
+            new StageRun(driver, planned, description, watch, attempts).run();
             enter(JobState.PREPARING);
             outputs.prepare(attempts.manifests(), attempts.counters());
             enter(JobState.COMMITTING);

@@ -5,8 +5,6 @@ import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.jobmaster.client.SkewNotice;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
-import io.rondo.jobmaster.client.protocol.JobFile;
-import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.spark.shared.StageRdd;
@@ -57,16 +55,14 @@ final class StageRun {
     private int resultsTaken;
     private boolean sharesObjects;
 
-    StageRun(
-            SparkDriver driver, PlannedJob planned, JobSubmission submission, JobWatch watch, ChosenAttempts attempts) {
+    StageRun(SparkDriver driver, PlannedJob planned, JobDescription job, JobWatch watch, ChosenAttempts attempts) {
         this.driver = driver;
         this.planned = planned;
-        this.specs = submission.stages();
+        this.specs = job.submission().stages();
         this.watch = watch;
         this.attempts = attempts;
-        this.finished = new FinishedTasks(submission);
-        this.description = driver.spark()
-                .broadcast(JobDescription.WIRE.encode(new JobDescription(submission, JobFile.of(planned))));
+        this.finished = new FinishedTasks(job.submission());
+        this.description = driver.spark().broadcast(JobDescription.WIRE.encode(job));
         this.results = driver.spark().sc().collectionAccumulator();
     }
 

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.config.JavaOptions;
 import io.rondo.base.config.Settings;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TimeZone;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -20,10 +22,11 @@ class ExecutorOptionsTest {
         return new ExecutorOptions(spark, Settings.of(Map.of("rondo.task-java-options", ofJob)));
     }
 
-    /** Those from the character set on. */
+    /** Those after the defaults of the driver. */
     private static List<String> lastOf(ExecutorOptions options) {
         List<String> all = JavaOptions.split(options.defaults());
-        return all.subList(all.indexOf("-Dfile.encoding=UTF-8") + 1, all.size());
+        List<String> ofDriver = options.ofDriver().orElseThrow().options();
+        return all.subList(Collections.indexOfSubList(all, ofDriver) + ofDriver.size(), all.size());
     }
 
     @Test
@@ -41,19 +44,14 @@ class ExecutorOptionsTest {
     }
 
     @Test
-    void executorsHaveWhatSparkIsToldToGiveThem() {
-        var tasks = options(
-                        "-Da=1",
-                        Map.of(
-                                "spark.executorEnv.DAY", "monday",
-                                "spark.executor.extraJavaOptions", "-Db=2",
-                                "spark.files", "hdfs:/lists/stops.txt"))
-                .surroundings()
-                .orElseThrow();
-        assertEquals(Map.of("DAY", "monday"), tasks.variables());
-        assertEquals(List.of("-Da=1", "-Db=2"), tasks.javaOptions());
-        assertTrue(tasks.hasFile().test("stops.txt"));
-        assertFalse(
-                options("", Map.of("spark.master", "local[2]")).surroundings().isPresent());
+    void executorsHaveTheDriversDefaultsUnlessAnOptionChoosesOthers() {
+        String zone = "-Duser.timezone=" + TimeZone.getDefault().getID();
+        assertTrue(options("", Map.of()).defaults().contains(zone));
+
+        String chosen = options(
+                        "-Duser.language=tr", Map.of("spark.executor.extraJavaOptions", "-Duser.timezone=Asia/Tokyo"))
+                .defaults();
+        assertFalse(chosen.contains(zone) || chosen.contains("user.country"), chosen);
+        assertFalse(options("", Map.of("spark.master", "local[2]")).ofDriver().isPresent());
     }
 }

@@ -2,15 +2,19 @@ package io.rondo.worker.attempt;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Program;
+import io.rondo.base.config.JvmDefaults;
 import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.Finding;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.log.Warnings;
 import io.rondo.base.wire.Wire;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.attempt.AttemptState;
 import io.rondo.engine.executed.attempt.SharedObjects;
+import io.rondo.engine.planned.job.CaptureCheck;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.planned.physical.StageGraph;
@@ -40,6 +44,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -64,6 +69,12 @@ public final class JobCode implements AutoCloseable {
     private final Map<Integer, StageLimit> stageLimits = new ConcurrentHashMap<>();
     private volatile int mostThreads = Integer.MAX_VALUE;
 
+    private final Optional<CaptureCheck> captures;
+    private final Set<Finding> accepted = ConcurrentHashMap.newKeySet();
+
+    /** Whether a check has passed. Several attempts may check at once. */
+    private volatile boolean hasSurroundings;
+
     /** See {@link #failNextTask}. */
     private volatile Optional<String> lostRecord = Optional.empty();
 
@@ -76,6 +87,7 @@ public final class JobCode implements AutoCloseable {
         this.sideFiles = Map.copyOf(sideFiles);
         this.submission = submission;
         this.file = file;
+        this.captures = Optional.ofNullable(file.captures()).map(CaptureCheck::new);
         this.loaders = loaders;
         this.loader = loader;
         this.taskClasses = new TaskClasses(loader, submission.settings());
@@ -172,9 +184,43 @@ public final class JobCode implements AutoCloseable {
      */
     JobPlan plan(ClassLoader classes) {
         Thread.currentThread().setContextClassLoader(classes);
-        JobPlan plan = define(classes);
+        JobPlan plan = define(classes).plan();
         JobPlanner.requireSame(submission.fingerprint(), plan);
         return plan;
+    }
+
+    /** Like {@link #plan}, but refuses surroundings and values that are not the submitter's. */
+    JobPlan planOfTask(ClassLoader classes) {
+        Thread.currentThread().setContextClassLoader(classes);
+        Defined defined;
+        try {
+            defined = define(classes);
+        } finally {
+            checkSurroundings(); // after define, which may set a property; what is lacking also explains its failure
+        }
+        JobPlanner.requireSame(submission.fingerprint(), defined.plan());
+        captures.ifPresent(check -> accepting(() -> check.require(defined.program(), defined.plan(), classes)));
+        return defined.plan();
+    }
+
+    private void checkSurroundings() {
+        if (file.surroundings() != null && !hasSurroundings) {
+            JvmDefaults defaults = JvmDefaults.ofJob(submission.settings());
+            accepting(new SurroundingsCheck(file.surroundings(), file.captures(), defaults)::require);
+            hasSurroundings = true;
+        }
+    }
+
+    private void accepting(Runnable check) {
+        try (Warnings.Watch watch = Warnings.watchTask(submission.settings())) {
+            check.run();
+            accepted.addAll(watch.met());
+        }
+    }
+
+    /** The findings that definitions in this process have met, and that the job accepts. */
+    Set<Finding> accepted() {
+        return accepted;
     }
 
     /** The physical plan, with a new definition from the classes that an attempt has {@link #lease leased}. */
@@ -183,7 +229,7 @@ public final class JobCode implements AutoCloseable {
             throw JobLevel.tooOld();
         }
         JobLevel.requireSupported(file.plan().version());
-        return new StageGraph(plan(classes), file.plan());
+        return new StageGraph(planOfTask(classes), file.plan());
     }
 
     TaskClasses.Lease lease() {
@@ -230,13 +276,15 @@ public final class JobCode implements AutoCloseable {
         return choices.get(stage);
     }
 
-    private JobPlan define(ClassLoader classes) {
+    private record Defined(Program program, JobPlan plan) {}
+
+    private Defined define(ClassLoader classes) {
         String name = submission.code().programClass();
         try {
             var constructor = Class.forName(name, true, classes).getDeclaredConstructor();
             constructor.setAccessible(true);
-            return Plans.define(
-                    (Program) constructor.newInstance(), submission.code().arguments(), submission.settings());
+            Program program = (Program) constructor.newInstance();
+            return new Defined(program, Plans.define(program, submission.code().arguments(), submission.settings()));
         } catch (IllegalPlan e) {
             throw new RondoException(ErrorKind.USER, "plan-illegal", e.getMessage(), e);
         } catch (ClassNotFoundException | NoClassDefFoundError e) {

@@ -6,6 +6,7 @@ import io.rondo.commit.output.ClusterClaim;
 import io.rondo.engine.planned.io.Participant;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment.RunOutput;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,9 @@ final class SinkStep {
      */
     static Report run(RunOutput step, JobCode code, AttemptEnvironment environment) {
         String job = code.submission().uniqueName(step.attempt().job());
-        JobPlan plan = code.plan(code.loader());
+        // Nothing may stop a commit that is decided, and no step runs here.
+        JobPlan plan =
+                step.action() == OutputAction.RESERVE ? code.planOfTask(code.loader()) : code.plan(code.loader());
         Supplier<ClusterClaim> claim =
                 () -> ClusterClaim.ofSinks(plan, code.submission().outputs(), step.output());
         String receipt = Participant.of(plan, job).stream()

@@ -1,7 +1,6 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.api.Emitter;
-import io.rondo.base.config.JvmDefault;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.model.ChunkRef;
@@ -21,7 +20,7 @@ import io.rondo.engine.planned.listing.ReplacedInput;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
-import io.rondo.engine.recorded.CounterLimits;
+import io.rondo.engine.recorded.CountedNotices;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.AttemptId;
@@ -198,7 +197,7 @@ final class WorkerAttempt implements AttemptHost {
 
     @Override
     public JobPlan defineAgain() {
-        return code.plan(classes.loader());
+        return code.planOfTask(classes.loader());
     }
 
     @Override
@@ -311,11 +310,7 @@ final class WorkerAttempt implements AttemptHost {
             manifest = services.keep(outputs.prepare(counters));
             counters.putAll(task.times()); // finishing the files may take most of the time
         }
-        for (String difference : JvmDefault.differences(code.submission().settings())) {
-            if (CounterLimits.roomOfEngine(counters.keySet()) > 0) {
-                counters.put(difference, 1L);
-            }
-        }
+        CountedNotices.count(code.accepted(), counters);
         code.requireNoLostRecord();
         task.conclude(counters);
         keys.count(counters);

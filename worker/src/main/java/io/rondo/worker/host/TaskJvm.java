@@ -1,6 +1,7 @@
 package io.rondo.worker.host;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.rondo.base.config.JvmDefaults;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.Quantities;
@@ -12,6 +13,7 @@ import io.rondo.plan.format.RecordLimit;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TimeZone;
 
 /**
  * The size and the options of one process for a job's tasks.
@@ -51,11 +53,19 @@ record TaskJvm(TaskMemory.ProcessSize size, UserOptions user, boolean hasOwnOpti
                             + Quantities.bytes(memory.total()) + ". Lower rondo.task-memory.");
         }
         List<String> own = asked.javaOptions(single && kind == StageKind.REDUCE);
+        List<String> ofJob = new ArrayList<>(JvmDefaults.ofJob(asked.settings()).options());
+        if (!ofJob.isEmpty()) {
+            String zone = new UserOptions(System.getenv(), how.users().isEmpty(), List.of())
+                    .last(JvmDefaults.ZONE_OPTION)
+                    .orElseGet(() -> TimeZone.getDefault().getID());
+            ofJob.add("-D" + JvmDefaults.ZONE_OF_WORKER + "=" + zone);
+        }
+        ofJob.addAll(own);
         return new TaskJvm(
                 single
                         ? memory.processFor(asked, slots, true)
                         : memory.sharedProcessFor(asked, slots, assignment.width()),
-                new UserOptions(System.getenv(), how.users().isEmpty(), own),
+                new UserOptions(System.getenv(), how.users().isEmpty(), ofJob),
                 !own.isEmpty(),
                 memory.processFor(asked, slots, single).heap());
     }

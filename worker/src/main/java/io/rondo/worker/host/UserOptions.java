@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -108,6 +109,14 @@ public final class UserOptions {
     /** Whether the beginning of some option matches this pattern. */
     boolean has(String beginning) {
         return all.stream().anyMatch(option -> begins(option, beginning));
+    }
+
+    /** The rest of the last option that begins so. */
+    Optional<String> last(String beginning) {
+        return all.stream()
+                .filter(option -> option.startsWith(beginning))
+                .map(option -> option.substring(beginning.length()))
+                .reduce((earlier, later) -> later);
     }
 
     private static String name(String option) {

@@ -8,11 +8,9 @@ import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Text;
 import io.rondo.api.local.LocalJobRunner;
-import java.lang.reflect.Proxy;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.Year;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,17 +31,6 @@ class ParametersTest {
             args.named("dry", Boolean.class, false),
             args.named("on", DayOfWeek.class, null),
             args.positional().get(0));
-
-    static final class ReadsClock implements Program {
-        @Override
-        public void define(Plan plan, Args args) {
-            write(plan, today());
-        }
-
-        LocalDate today() {
-            return LocalDate.now(ZoneOffset.UTC);
-        }
-    }
 
     static final class ReadsClockForEachRecord implements Program {
         @Override
@@ -108,17 +95,6 @@ class ParametersTest {
         }
     }
 
-    static final class ReadsYear implements Program {
-        @Override
-        public void define(Plan plan, Args args) {
-            write(
-                    plan,
-                    Year.now(ZoneOffset.UTC),
-                    LocalDate.now(ZoneOffset.UTC).minusYears(1).getYear(),
-                    Calendar.getInstance().get(Calendar.YEAR));
-        }
-    }
-
     private static void write(Plan plan, Object... values) {
         plan.createDataset(List.of(Arrays.toString(values)), String.class).write(Text.values("out"));
     }
@@ -170,35 +146,17 @@ class ParametersTest {
     }
 
     @Test
-    void aDefineThatReadsTheClockIsWarnedOf() throws Exception {
-        Observed.of(new ReadsClock())
-                .assertWarns("ReadsClock.today at ParametersTest.java:44 .* LocalDate.now.*plan.startTime.*args.named");
+    void aDefineThatStampsRowsByTheClockIsRefused() {
+        assertRefused("a captured Instant, which is not the same", () -> Observed.of(new StampsRows()));
+        assertRefused(
+                "the field StampsFromField.created, which is not the same",
+                () -> Observed.of((plan, args) -> new StampsFromField().define(plan, args)));
+    }
+
+    @Test
+    void aTimeThatIsOnlyLoggedOrIsAlikeInAllTasksIsNotNamed() throws Exception {
         Observed.of(new ReadsClockForEachRecord()).assertQuietly("true");
-        Observed.of(new StampsRows()).assertWarns("Instant.now");
-        Observed.of(new StampsFromField()).assertWarns("nanoTime");
-    }
-
-    @Test
-    void aTimeThatIsOnlyLoggedOrMayBeUnusedGetsANotice() throws Exception {
-        Observed.of(new LogsClock()).assertNotices("Instant.now");
-        Observed.of(new ReplacesClock(), "2026-01-31").assertNotices("LocalDate.now");
-    }
-
-    @Test
-    void theCurrentYearGetsANotice() throws Exception {
-        Observed observed = Observed.of(new ReadsYear());
-        observed.assertNotices("Year.now");
-        observed.assertNotices("LocalDate.now");
-        observed.assertNotices("Calendar.getInstance");
-    }
-
-    @Test
-    void aDefineThatCannotBeReadGetsANotice() throws Exception {
-        Program target = new ReadsClock();
-        Object generated = Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {Program.class},
-                (proxy, method, given) -> method.invoke(target, given));
-        Observed.of((Program) generated).assertNotices("not checked for readings of the clock");
+        Observed.of((plan, args) -> new LogsClock().define(plan, args)).assertQuietly("1");
+        Observed.of(new ReplacesClock(), "2026-01-31").assertQuietly("[0, 2026-01-31]");
     }
 }

@@ -1,6 +1,8 @@
 package io.rondo.minicluster.programs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Args;
@@ -12,21 +14,23 @@ import io.rondo.api.Program;
 import io.rondo.api.SaveMode;
 import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
-import io.rondo.base.config.JvmDefault;
 import io.rondo.base.config.Settings;
-import io.rondo.base.log.ProcessLog;
-import io.rondo.base.log.Warnings;
 import io.rondo.client.PortableProgram;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.sampling.KeySampler;
 import io.rondo.engine.planned.JobSubmitter;
 import io.rondo.engine.planned.analysis.TaskCode;
+import io.rondo.engine.planned.job.Captures;
+import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.planned.job.PathResolution;
+import io.rondo.jobmaster.client.protocol.Surroundings;
 import io.rondo.jobmaster.client.submit.TaskSurroundings;
 import java.io.File;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Timestamp;
 import java.text.SimpleDateFormat;
@@ -34,42 +38,25 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TimeZone;
-import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.concurrent.Callable;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a job's code takes from its process is named if its tasks run in another. */
+/** The client finds what a job's code takes from its process, so that tasks in other processes can check it. */
 @SuppressWarnings({"DefaultCharset", "StringCaseLocaleUsage", "JavaUtilDate", "DefaultLocale"})
 class SurroundingsTest {
-    private static final TaskSurroundings UNKNOWN = new TaskSurroundings(Map.of(), List.of(), path -> false, true);
-
     @TempDir
     Path directory;
-
-    private final List<String> hints = new ArrayList<>();
-
-    @BeforeEach
-    void listen() {
-        ProcessLog.divert(event -> event.logger().equals(ProcessLog.NOTICES) && hints.add(event.message()));
-        Warnings.beginCommand();
-    }
-
-    @AfterEach
-    void stopListening() {
-        Warnings.endCommand();
-        ProcessLog.divert(event -> false);
-    }
 
     private static Dataset<Long, String> words(Plan plan) {
         return plan.createDataset(List.of("a"), String.class);
@@ -208,144 +195,128 @@ class SurroundingsTest {
         }
     }
 
-    /** Returns the settings for the tasks. */
-    private Map<String, String> check(Program program, TaskSurroundings tasks) {
+    static final class VariableInAHelper implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            words(plan).filter(word -> word.equals(variable("LC_ALL"))).write(Text.values(args.get(0)));
+        }
+
+        static String variable(String name) {
+            return System.getenv().getOrDefault(name, "none");
+        }
+    }
+
+    static final class OnlyLogged implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            Logger.getLogger("start").fine(String.format("%s in %s", new Date(0).toString(), System.getenv("LC_ALL")));
+            words(plan).write(Text.values(args.get(0)));
+        }
+    }
+
+    static final class Password implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            Callable<String> password = () -> System.getenv("LC_ALL");
+            Objects.requireNonNull(password);
+            words(plan).write(Text.values(args.get(0)));
+        }
+    }
+
+    private PlannedJob job;
+
+    private Surroundings surroundings(Program program, SaveMode mode) {
         JobRequest request = JobRequest.of(
                 new LoadedProgram(program, null),
-                List.of(directory.resolve("out").toString(), "src"),
+                mode == SaveMode.ERROR_IF_EXISTS ? List.of(output(), "src") : List.of(output()),
                 List.of(),
                 Map.of("rondo.fail-on-warning", "true"),
                 Settings.of(Map.of()),
-                SaveMode.ERROR_IF_EXISTS);
-        JobSubmitter submitter =
-                new JobSubmitter(uri -> new LocalStorage(), new PathResolution(true), KeySampler::withRanges);
-        Map<String, String> settings = tasks.check(request, submitter.prepare(request, output -> {}));
-        assertEquals(List.of(), Warnings.ofCommand());
-        return settings;
+                mode);
+        job = new JobSubmitter(uri -> new LocalStorage(), new PathResolution(true), KeySampler::withRanges)
+                .prepare(request, output -> {});
+        return TaskSurroundings.of(request, job, uri -> new LocalStorage());
     }
 
-    private void assertHint(String regex) {
-        assertEquals(1, hints.size(), hints::toString);
-        assertTrue(hints.get(0).matches("The code at SurroundingsTest.java:\\d+ uses " + regex), hints::toString);
+    private String output() {
+        return directory.resolve("out").toString();
     }
 
-    @Test
-    void aVariableInDefineIsNamedWithoutItsValue() {
-        assertEquals(Map.of(), check(new VariableInDefine(), UNKNOWN));
-        assertHint("the environment variable LC_ALL, with System.getenv\\(\\)\\..*args.named.*-D NAME=VALUE.*");
-    }
-
-    @Test
-    void aVariableInTheInitialiserOfAnotherClassIsNamed() {
-        check(new VariableInAnotherClass(), UNKNOWN);
-        assertHint("the environment variable LC_ALL.*");
+    private void assertUses(Program program, String... expected) {
+        List<Surroundings.Use> uses =
+                surroundings(program, SaveMode.ERROR_IF_EXISTS).uses();
+        assertEquals(
+                List.of(expected),
+                uses.stream()
+                        .map(use -> (use.kind() + " " + use.name()).strip())
+                        .toList());
+        uses.forEach(use -> assertTrue(use.place().matches("SurroundingsTest.java:\\d+"), use::place));
     }
 
     @Test
-    void aVariableInALambdaThatDefinesIsNamed() {
-        String output = directory.resolve("out").toString();
-        check(
+    void aVariableIsFoundWhereverItIsRead() {
+        assertUses(new VariableInDefine(), "VARIABLE LC_ALL");
+        assertUses(new VariableInAnotherClass(), "VARIABLE LC_ALL");
+        assertUses(new VariableInAHelper(), "VARIABLE LC_ALL");
+        String output = output();
+        assertUses(
                 new OfLambda(plan -> {
                     String wanted = Optional.<String>empty().orElseGet(() -> System.getenv("LC_ALL"));
                     words(plan).filter(word -> word.equals(wanted)).write(Text.values(output));
                 }),
-                UNKNOWN);
-        assertHint("the environment variable LC_ALL.*");
+                "VARIABLE LC_ALL");
     }
 
     @Test
-    void aStaticFieldThatOnlyOtherCodeAssignsIsNamed() {
+    void eachJobHasOtherDigestsOfAValue() {
+        assertNotEquals(
+                surroundings(new VariableInDefine(), SaveMode.ERROR_IF_EXISTS),
+                surroundings(new VariableInDefine(), SaveMode.ERROR_IF_EXISTS));
+        assertFalse(job.settings().toString().contains(job.captured().captures().key()));
+    }
+
+    @Test
+    void staticFieldsThatStepsOnlyReadAreCompared() {
         FieldOfMain.configure(new String[] {"0"});
-        check(new FieldOfMain(), UNKNOWN);
+        assertUses(new FieldOfMain());
         assertEquals(
-                List.of(
-                        "Tasks read the static field FieldOfMain.WANTED",
-                        "Tasks read the static field FieldOfMain.minimum"),
-                hints.stream()
-                        .map(hint -> hint.substring(0, hint.indexOf(',')))
+                List.of("FIXED", "WANTED", "minimum", "neverChanged", "ofDefine"),
+                job.captured().captures().statics().stream()
+                        .map(Captures.StaticField::name)
                         .sorted()
                         .toList());
     }
 
     @Test
-    void aPropertyInAMapperIsNamed() {
-        check(new PropertyInSetup(), UNKNOWN);
-        assertHint("the system property user.home, with System.getProperty.*");
+    void aPropertyInAMapperIsFound() {
+        assertUses(new PropertyInSetup(), "PROPERTY user.home");
     }
 
     @Test
-    void aFileOfTheWorkingDirectoryIsNamed() {
-        check(new RelativePath(), UNKNOWN);
-        assertHint("the relative path pom.xml, with new File.*--files.*");
+    void aFileOfTheWorkingDirectoryIsFound() {
+        assertUses(new RelativePath(), "RELATIVE_PATH pom.xml");
+        assertUses(new PathInArgument(), "RELATIVE_PATH src");
     }
 
     @Test
-    void aRelativePathInAnArgumentIsNamed() {
-        check(new PathInArgument(), UNKNOWN);
-        assertHint("the relative path src, with new File.*");
+    void aCarefulProgramUsesNothing() {
+        assertUses(new Careful());
+        assertUses(new OnlyLogged());
+        assertUses(new Password());
     }
 
     @Test
-    void whatTheTasksHaveIsNotNamed() {
-        TaskSurroundings alike = new TaskSurroundings(
-                System.getenv(), List.of("-Duser.home=" + System.getProperty("user.home")), "pom.xml"::equals, true);
-        List.of(new VariableInDefine(), new PropertyInSetup(), new RelativePath())
-                .forEach(program -> check(program, alike));
-        assertEquals(List.of(), hints);
+    void theDefaultsThatTheCodeUsesAreFound() {
+        assertUses(new Careless(), "TIME_ZONE", "CHARACTER_SET", "FORMATS", "CASE");
+        assertUses(new OldDates(), "TIME_ZONE");
+        assertUses(new PrintedTimestamp(), "TIME_ZONE");
     }
 
     @Test
-    void aCarefulProgramGetsNothing() {
-        assertEquals(Map.of(), check(new Careful(), UNKNOWN));
-        assertEquals(List.of(), hints);
-    }
-
-    @Test
-    void tasksCompareTheDefaultsThatTheCodeUses() {
-        Map<String, String> settings = check(new Careless(), UNKNOWN);
-        assertEquals(
-                Set.of(
-                        "rondo.submitter.time-zone",
-                        "rondo.submitter.character-set",
-                        "rondo.submitter.formats",
-                        "rondo.submitter.case"),
-                settings.keySet());
-        assertEquals(List.of(), JvmDefault.differences(settings));
-        assertEquals(
-                Set.of("rondo.submitter.time-zone"),
-                check(new OldDates(), UNKNOWN).keySet());
-    }
-
-    @Test
-    void aTimestampShowsTheZoneWhenItIsPrinted() {
-        assertEquals(
-                Set.of("rondo.submitter.time-zone"),
-                check(new PrintedTimestamp(), UNKNOWN).keySet());
-    }
-
-    @Test
-    void aDefaultThatTheJobSetsIsNotCompared() {
-        TaskSurroundings chosen =
-                new TaskSurroundings(Map.of(), List.of("-Duser.timezone=Asia/Tokyo"), path -> false, true);
-        assertEquals(Map.of(), check(new OldDates(), chosen));
-    }
-
-    @Test
-    void aDifferenceIsNamedWithTheOptionThatRemovesIt() {
-        Map<String, Long> counters = new TreeMap<>();
-        JvmDefault.differences(Map.of(
-                        "rondo.submitter.time-zone", "Pacific/Chatham Sales.java:7",
-                        "rondo.submitter.formats", "az-AZ Sales.java:8",
-                        "rondo.submitter.case", "az-AZ Sales.java:9"))
-                .forEach(name -> counters.put(name, 1L));
-        List<String> notices = JvmDefault.notices(counters);
-
-        assertEquals(2, notices.size(), notices::toString);
-        assertTrue(
-                notices.get(0).matches(".*Sales.java:7.*time zone.*add -Duser.timezone=Pacific/Chatham to.*"),
-                notices::toString);
-        assertTrue(
-                notices.get(1).matches(".*Sales.java:8.*locale.*add -Duser.language=az -Duser.country=AZ to.*"),
-                notices::toString);
+    void aJobAddsOnlyToATargetThatExistsAndIsKept() throws IOException {
+        assertFalse(surroundings(new OldDates(), SaveMode.APPEND).addsToTarget());
+        Files.createFile(Files.createDirectory(Path.of(output())).resolve("_SUCCESS"));
+        assertTrue(surroundings(new OldDates(), SaveMode.APPEND).addsToTarget());
+        assertFalse(surroundings(new OldDates(), SaveMode.OVERWRITE).addsToTarget());
     }
 }

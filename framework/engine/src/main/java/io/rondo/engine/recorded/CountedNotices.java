@@ -1,6 +1,5 @@
 package io.rondo.engine.recorded;
 
-import io.rondo.base.config.JvmDefault;
 import io.rondo.base.error.Finding;
 import io.rondo.base.log.Warnings;
 import java.util.ArrayList;
@@ -37,7 +36,6 @@ public final class CountedNotices {
                 Warnings.notice("Accepted " + finding.code() + " in " + tasks + (tasks == 1 ? " task." : " tasks."));
             }
         }
-        JvmDefault.notices(counters).forEach(Warnings::notice);
     }
 
     /** The notices among the counters of a task or a job. */

@@ -39,6 +39,10 @@ public final class ListSource<V> implements Source<Long, V, ListSource.All> {
         this.copy = Copies.of(DataType.of(type));
     }
 
+    public List<V> values() {
+        return values;
+    }
+
     @Override
     public Class<Long> keyType() {
         return Long.class;

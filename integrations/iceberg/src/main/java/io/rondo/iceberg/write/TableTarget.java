@@ -217,6 +217,11 @@ public record TableTarget(
     }
 
     @Override
+    public boolean keepsRows() {
+        return mode != Mode.OVERWRITE;
+    }
+
+    @Override
     public Effect effect() {
         return switch (mode) {
             case APPEND -> Effect.ADDS;

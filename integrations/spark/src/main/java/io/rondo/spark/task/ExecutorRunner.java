@@ -1,5 +1,6 @@
 package io.rondo.spark.task;
 
+import io.rondo.base.config.JvmDefaults;
 import io.rondo.base.disk.Disk;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.TimeZone;
 import org.apache.spark.SparkEnv;
 import org.apache.spark.SparkFiles;
 import org.apache.spark.TaskContext;
@@ -46,12 +48,28 @@ public final class ExecutorRunner implements StageRunner {
                     .getInt("spark.executor.cores", Runtime.getRuntime().availableProcessors())));
 
     public ExecutorRunner() {
+        if (!spark.executorId().equals("driver")) {
+            System.setProperty(JvmDefaults.ZONE_OF_WORKER, zoneOfMachine());
+        }
         if (!Boolean.getBoolean(SparkMain.OWN_PROCESS)) { // whose Log4j follows System.err
             try {
                 TaskLogAppender.install();
             } catch (LinkageError withoutLog4j) {
                 // A failure's report then has only what the task has printed.
             }
+        }
+    }
+
+    /** Java tells it only while no option names a zone. No task has begun that could see it meanwhile. */
+    private static String zoneOfMachine() {
+        TimeZone given = TimeZone.getDefault();
+        System.clearProperty("user.timezone");
+        try {
+            TimeZone.setDefault(null);
+            return TimeZone.getDefault().getID();
+        } finally {
+            System.setProperty("user.timezone", given.getID());
+            TimeZone.setDefault(given);
         }
     }
 

@@ -13,6 +13,7 @@ import io.rondo.tests.spark.SparkProcess.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -170,7 +171,7 @@ class OnSparkTest {
     }
 
     @Test
-    void executorsGetTheCharacterSetAndTheJobsOptionsAndAnotherZoneIsNamed() throws Exception {
+    void executorsGetTheCharacterSetAndTheJobsOptionsAndTheDriversZone() throws Exception {
         Files.writeString(directory.resolve("Zürich.txt"), "one line");
         try (SparkProcess spark = new SparkProcess(
                 Launcher.BIN_SUBMIT,
@@ -188,11 +189,10 @@ class OnSparkTest {
             spark.ends(0, "SUCCEEDED");
         }
         assertEquals(
-                List.of("charset\tUTF-8", "zone\tPacific/Chatham", "shop\tNew York"),
+                List.of("charset\tUTF-8", "zone\t" + ZoneId.systemDefault().getId(), "shop\tNew York"),
                 Files.readAllLines(directory.resolve("out/part-m-00000")));
         String said = Files.readString(directory.resolve("log"));
-        for (String part : List.of(
-                "Pacific/Chatham in a task", "-Xms8g has no effect", "Notice: rondo.running-maps has no effect")) {
+        for (String part : List.of("-Xms8g has no effect", "Notice: rondo.running-maps has no effect")) {
             assertTrue(said.contains(part), said);
         }
     }

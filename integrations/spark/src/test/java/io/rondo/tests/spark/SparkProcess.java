@@ -55,7 +55,7 @@ final class SparkProcess implements AutoCloseable {
             String... arguments)
             throws IOException, URISyntaxException, InterruptedException {
         this.directory = directory;
-        String jar = jarOf(program, "programs.jar");
+        String jar = jarOf(program, directory.resolve("programs.jar"));
         List<String> flags = new ArrayList<>(List.of(
                 "-Xmx512m",
                 "-XX:TieredStopAtLevel=1",
@@ -75,8 +75,12 @@ final class SparkProcess implements AutoCloseable {
                 };
         List<String> command = builder.command();
         command.addAll(options);
-        command.addAll(
-                List.of("--json", "--libjars", jarOf(RandomGraph.class, "simulation.jar"), jar, program.getName()));
+        command.addAll(List.of(
+                "--json",
+                "--libjars",
+                jarOf(RandomGraph.class, directory.resolve("simulation.jar")),
+                jar,
+                program.getName()));
         command.addAll(List.of(arguments));
         this.process = start(builder);
     }
@@ -163,11 +167,11 @@ final class SparkProcess implements AutoCloseable {
     }
 
     /** Packs the classes under this name, unless they are in a jar already. */
-    private String jarOf(Class<?> type, String name) throws URISyntaxException {
+    static String jarOf(Class<?> type, Path jar) throws URISyntaxException {
         if (!Files.isDirectory(Path.of(location(type)))) {
             return location(type);
         }
-        Path jar = directory.resolve(name);
+
         if (!Files.exists(jar)) {
             ToolProvider.findFirst("jar")
                     .orElseThrow()

@@ -25,6 +25,10 @@ public enum Finding {
     LINE_BREAK,
     /** An output is in a store that ends with the command. */
     VANISHING_OUTPUT,
+    /** A step holds another value in a task than at the submitter. */
+    DEFINE_DIFFERS,
+    /** The code uses the default time zone and adds to a target, whose rows may be in the submitter's zone or in the workers'. */
+    ZONE_AMBIGUOUS,
     ;
 
     /** The code of the error, and the word for {@code --accept}, such as {@code input-all-bad}. */

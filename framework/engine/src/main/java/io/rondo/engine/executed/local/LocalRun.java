@@ -1,10 +1,12 @@
 package io.rondo.engine.executed.local;
 
 import io.rondo.api.Emitter;
+import io.rondo.api.Program;
 import io.rondo.api.io.OutputFile;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.Storage;
@@ -24,6 +26,7 @@ import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.shuffle.MapOutputBuilder;
 import io.rondo.engine.executed.task.Driver;
 import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.planned.job.CaptureCheck;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
@@ -64,6 +67,8 @@ final class LocalRun implements AutoCloseable {
     private final LocalEngine.Job job;
     private final JobPlanner.PlannedJob planned;
     private final AttemptJob common;
+    private final ClassLoader classes = Thread.currentThread().getContextClassLoader();
+    private final CaptureCheck captures;
     private final String name = "local-" + UUID.randomUUID();
     private final Closer resources = new Closer();
 
@@ -94,6 +99,7 @@ final class LocalRun implements AutoCloseable {
     LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Function<String, Storage> storages, long memory) {
         this.job = job;
         this.planned = planned;
+        this.captures = new CaptureCheck(planned.captured(), classes);
         Map<String, Path> sideFiles = new HashMap<>();
         job.files().forEach(file -> sideFiles.put(String.valueOf(file.getFileName()), file));
         this.common = new AttemptJob(
@@ -163,8 +169,13 @@ final class LocalRun implements AutoCloseable {
     }
 
     private JobPlan define() {
-        JobPlan plan = Plans.define(job.program().get(), job.arguments(), planned.settings());
+        Program program = job.program().get();
+        JobPlan plan = Plans.define(program, job.arguments(), planned.settings());
         JobPlanner.requireSame(planned.plan().fingerprint(), plan);
+        Warnings.Watch accepting = Warnings.watchTask(planned.settings());
+        try (accepting) {
+            captures.require(program, plan, classes);
+        }
         return plan;
     }
 

@@ -4,6 +4,7 @@ import io.rondo.api.Program;
 import io.rondo.engine.data.bytecode.ClassFile;
 import io.rondo.engine.planned.analysis.code.CallGraph;
 import io.rondo.engine.planned.analysis.code.Callee;
+import io.rondo.engine.planned.analysis.code.KnownClasses;
 import io.rondo.engine.planned.analysis.code.Members;
 import io.rondo.engine.planned.analysis.code.UnknownCode;
 import io.rondo.engine.planned.analysis.code.ValueUses;
@@ -11,21 +12,24 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
  * The {@linkplain OwnCode own code} of a program that its tasks run: what {@link ReachableCode} finds for the steps, and what
- * {@code define} leads to. It serves only hints, so it passes over whatever it cannot read. For one thread.
+ * {@code define} leads to. Checks rest on what it finds, so it passes over whatever it cannot read. For one thread.
  */
 public final class TaskCode {
     /** A program of Rondo's that lets the user's lambda define the plan. */
@@ -41,16 +45,9 @@ public final class TaskCode {
             return called.owner + "." + called.name + called.desc;
         }
 
-        /** Such as {@code System.getenv()} or {@code new FileReader()}. */
-        public String shown() {
-            return ClockReads.shown(called);
-        }
-
         /** Such as {@code Sales.java:12}, or the caller's class if it was compiled without lines. */
         public String place() {
-            return ClassFile.of(caller.owner())
-                    .flatMap(file -> file.lineOf(caller.code(), instruction))
-                    .orElse(caller.owner().getName());
+            return placeOf(caller, instruction);
         }
 
         /** The first argument, if it is a literal text. */
@@ -71,14 +68,22 @@ public final class TaskCode {
         }
     }
 
+    /** A connector's password is a {@code Callable}, which is meant to find it wherever it runs. A step's own are found with the step. */
+    private static final String FETCHES_SECRET = ")Ljava/util/concurrent/Callable;";
+
+    private static final Pattern HARMLESS = Pattern.compile("java/lang/System\\.(get.*|nanoTime|currentTimeMillis)"
+            + "|java/security/SecureRandom\\..*|kotlin/(jvm|collections|text|random)/.*|.*\\.getLog(ger)?");
+
     private final Program program;
     private final PlanEffects effects;
     private final CallGraph calls = new CallGraph();
     private final OwnCode own = new OwnCode();
 
-    /** The class that holds {@code define}, and its methods for tasks. Both are found when they are first needed. */
+    /** The class that holds {@code define}. It and the methods are found when they are first needed. */
     private Class<?> definer;
 
+    private List<Callee> roots;
+    private Set<Callee> ofSteps;
     private Set<Callee> methods;
 
     public TaskCode(Program program, PlanEffects effects) {
@@ -99,32 +104,108 @@ public final class TaskCode {
         return found;
     }
 
-    /** The names of the static fields that tasks read, but that only other code assigns or fills, such as {@code main}. */
-    public List<String> fieldsSetElsewhere() {
-        Set<Field> assigned = new HashSet<>();
-        Set<Field> read = new LinkedHashSet<>();
-        forEachAccess(
-                methods(),
-                (method, access, field) -> (access.getOpcode() == Opcodes.GETSTATIC ? read : assigned).add(field));
-        Set<Field> changedByTasks = changedBy(methods());
-        Set<Field> changedNearby = changedBy(read.stream()
-                .flatMap(field -> Stream.of(
-                        field.getDeclaringClass(), field.getDeclaringClass().getNestHost(), definer.getNestHost()))
-                .distinct()
-                .flatMap(type -> calls.methodsOf(type).stream())
-                .toList());
-        return read.stream()
-                .filter(field -> !changedByTasks.contains(field))
-                .filter(field -> changedNearby.contains(field)
-                        || !(assigned.contains(field) || Modifier.isFinal(field.getModifiers())))
-                .map(Members::nameOf)
+    /** Whether the result of a call is more than logged. */
+    public boolean matters(Call call) {
+        return !(call.instruction() instanceof MethodInsnNode direct)
+                || new LoggedValues(calls, methods(), false).resultMatters(call.caller(), direct);
+    }
+
+    LoggedValues inSteps(boolean ofOrder) {
+        return new LoggedValues(calls, ofSteps(), ofOrder);
+    }
+
+    /** The texts that the code spells out. */
+    public List<String> literals() {
+        List<String> texts = new ArrayList<>();
+        for (Callee method : methods()) {
+            for (AbstractInsnNode instruction : method.code().instructions) {
+                if (instruction instanceof LdcInsnNode load && load.cst instanceof String text) {
+                    texts.add(text);
+                }
+            }
+        }
+        return texts;
+    }
+
+    private static String placeOf(Callee method, AbstractInsnNode instruction) {
+        return ClassFile.of(method.owner())
+                .flatMap(file -> file.lineOf(method.code(), instruction))
+                .orElse(method.owner().getName());
+    }
+
+    /**
+     * The static fields that steps read, and whose values are settled once the program is defined, each with the place of a read. The
+     * client can get these values without harm.
+     */
+    public Map<Field, String> settledStaticFields() {
+        Map<Field, String> read = new LinkedHashMap<>();
+        forEachAccess(withoutInitialisers(ofSteps()), (method, access, field) -> {
+            if (!field.isEnumConstant() && !(Modifier.isFinal(field.getModifiers()) && isOpaque(field.getType()))) {
+                read.computeIfAbsent(field, first -> placeOf(method, access));
+            }
+        });
+        if (!read.isEmpty()) {
+            read.keySet().removeAll(changedBy(ofSteps()));
+            // One task's define may fill a table while another looks at it.
+            read.keySet()
+                    .removeIf(field -> !KnownClasses.isConstant(field.getType())
+                            && changedBy(methods()).contains(field));
+            read.keySet().removeIf(field -> !mayInitialise(field));
+        }
+        return read;
+    }
+
+    private boolean isOpaque(Class<?> type) {
+        return type == Pattern.class
+                || KnownClasses.isLogger(type.getName())
+                || (KnownClasses.isOfUser(type)
+                        && !own.has(type)
+                        && !Iterable.class.isAssignableFrom(type)
+                        && !Map.class.isAssignableFrom(type));
+    }
+
+    /**
+     * An initialiser that only tasks were meant to run may load a model or open a connection. So the client runs it only if it does no
+     * more than compute, or if other code, such as {@code main}, sets the field.
+     */
+    private boolean mayInitialise(Field field) {
+        Class<?> type = field.getDeclaringClass();
+        if (type == definer || (type.isAssignableFrom(definer) && !type.isInterface())) {
+            return true;
+        }
+        List<Callee> initialisers = calls.lineage(type)
+                .map(above -> calls.declared(above, CallGraph.INITIALISER, "()V"))
                 .toList();
+        return CallGraph.reach(initialisers, this::usedBy).stream().allMatch(this::onlyComputes)
+                || changedBy(Stream.of(type, type.getNestHost(), definer.getNestHost())
+                                .distinct()
+                                .flatMap(near -> calls.methodsOf(near).stream())
+                                .toList())
+                        .contains(field);
+    }
+
+    private boolean onlyComputes(Callee method) {
+        for (AbstractInsnNode instruction : method.code().instructions) {
+            if (instruction instanceof MethodInsnNode call
+                    && !KnownClasses.isConfined(call)
+                    && !HARMLESS.matcher(call.owner + "." + call.name).matches()
+                    && ownClass(method, call.owner).isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static List<Callee> withoutInitialisers(Collection<Callee> all) {
+        List<Callee> others = new ArrayList<>(all);
+        others.removeIf(TaskCode::isInitialiser);
+        return others;
     }
 
     /** Initialisers do not count, since they run in each process. */
     private Set<Field> changedBy(Collection<Callee> searched) {
         StaticChanges changes = new StaticChanges(calls, own);
-        forEachAccess(searched.stream().filter(method -> !isInitialiser(method)).toList(), changes::add);
+        forEachAccess(withoutInitialisers(searched), changes::add);
         try {
             return changes.seen().keySet();
         } catch (RuntimeException | LinkageError unreadable) {
@@ -158,19 +239,34 @@ public final class TaskCode {
         }
     }
 
-    private Set<Callee> methods() {
-        if (methods == null) {
-            methods = new LinkedHashSet<>();
+    private Set<Callee> ofSteps() {
+        if (ofSteps == null) {
+            ofSteps = new LinkedHashSet<>();
             definer = program.getClass();
+            roots = List.of();
             try {
-                List<Callee> roots = roots();
+                roots = roots();
                 own.add(definer);
-                methods.addAll(CallGraph.reach(roots, this::usedBy));
-                methods.addAll(effects.ownMethods());
+                ofSteps.addAll(effects.ownMethods());
             } catch (RuntimeException | LinkageError unreadable) {
                 // What was found so far still counts.
             }
+            ofSteps.removeIf(method -> isOfRondo(method.owner()));
+        }
+        return ofSteps;
+    }
+
+    private Set<Callee> methods() {
+        if (methods == null) {
+            Set<Callee> steps = ofSteps();
+            methods = new LinkedHashSet<>();
+            try {
+                methods.addAll(CallGraph.reach(roots, this::usedBy));
+            } catch (RuntimeException | LinkageError unreadable) {
+                // The steps still count.
+            }
             methods.removeIf(method -> isOfRondo(method.owner()));
+            methods.addAll(steps);
         }
         return methods;
     }
@@ -210,7 +306,9 @@ public final class TaskCode {
 
     private static AbstractInsnNode calledBy(Callee method, AbstractInsnNode instruction) {
         LambdaBody reference = LambdaBody.madeBy(method.owner(), instruction);
-        return reference == null ? instruction : reference.call();
+        return reference == null || ((InvokeDynamicInsnNode) instruction).desc.endsWith(FETCHES_SECRET)
+                ? instruction
+                : reference.call();
     }
 
     private Optional<Class<?>> ownClass(Callee user, String name) {

@@ -52,6 +52,11 @@ public interface TrackedSink {
 
     Effect effect();
 
+    /** False if the job replaces all rows of the table. */
+    default boolean keepsRows() {
+        return true;
+    }
+
     /** The names of the columns that the job writes. */
     List<String> writtenColumns();
 

@@ -7,7 +7,6 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.Storage;
-import io.rondo.engine.planned.analysis.ClockReads;
 import io.rondo.engine.planned.analysis.CopiedConstants;
 import io.rondo.engine.planned.analysis.EmittingThreads;
 import io.rondo.engine.planned.analysis.PlanEffects;
@@ -71,7 +70,8 @@ public final class JobPlanner {
             List<PositionPiece> positions,
             List<ReplacedInput> replacedInputs,
             List<StatefulSteps.Statefulness> state,
-            TaskCode code) {
+            TaskCode code,
+            Captures.Taken captured) {
         public JobPlan plan() {
             return graph.plan();
         }
@@ -94,10 +94,12 @@ public final class JobPlanner {
         List<InputSplit> splits = splitter.split(plan, work.inputs(), stateful::fixesSplitsOf);
 
         PlanEffects effects = stateful.effects();
+        TaskCode code = new TaskCode(request.program().program(), effects);
+        Captures.Taken captured = Captures.of(request.program().program(), plan, code);
         checkFiles(request.files());
         EmittingThreads.refuse(plan, effects);
         LostOrders.check(plan);
-        ClockReads.warn(request.program().program().getClass());
+
         CopiedConstants.refuse(plan, effects);
 
         List<List<InputSplit>> byInput = new ArrayList<>();
@@ -131,7 +133,8 @@ public final class JobPlanner {
                 work.positions(),
                 work.replacedInputs(),
                 stateful.statefulness(),
-                new TaskCode(request.program().program(), effects));
+                code,
+                captured);
         checkSize(job);
         return job;
     }

@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.client.protocol;
 
+import io.rondo.engine.planned.job.Captures;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.listing.ReplacedInput;
 import io.rondo.engine.planned.physical.PhysicalPlan;
@@ -7,6 +8,7 @@ import io.rondo.engine.planned.position.PositionPiece;
 import io.rondo.engine.planned.stage.EarlierSizes;
 import io.rondo.engine.recorded.InputSplit;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The large part of a submission.
@@ -16,27 +18,35 @@ import java.util.List;
  * @param positions what the job's first task writes, in order
  * @param replacedInputs what the first task of each stage checks
  * @param plan null in a file of 0.4.0 or earlier
+ * @param captures null if there is nothing to compare with, as in a file of 0.7.0
+ * @param surroundings likewise
  */
 public record JobFile(
         List<InputSplit> splits,
         EarlierSizes sizes,
         List<PositionPiece> positions,
         List<ReplacedInput> replacedInputs,
-        PhysicalPlan plan) {
+        PhysicalPlan plan,
+        Captures captures,
+        Surroundings surroundings) {
     /** The first field of the file, which is all that the master reads. */
     public record Splits(List<InputSplit> splits) {}
 
     /** That of a job without incremental or replaced inputs. */
     public JobFile(List<InputSplit> splits, PhysicalPlan plan) {
-        this(splits, null, List.of(), List.of(), plan);
+        this(splits, null, List.of(), List.of(), plan, null, null);
     }
 
-    public static JobFile of(PlannedJob job) {
+    /** The code of a Hadoop job is no part of its plan, so nothing of it is compared. */
+    public static JobFile of(PlannedJob job, Optional<Surroundings> ofOtherProcesses) {
+        boolean compared = !job.settings().containsKey(JobSubmission.HADOOP_JOB);
         return new JobFile(
                 job.splits(),
                 null,
                 job.positions(),
                 job.replacedInputs(),
-                job.graph().physical());
+                job.graph().physical(),
+                compared ? job.captured().captures() : null,
+                ofOtherProcesses.orElse(null));
     }
 }

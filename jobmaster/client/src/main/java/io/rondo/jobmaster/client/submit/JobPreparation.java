@@ -1,6 +1,7 @@
 package io.rondo.jobmaster.client.submit;
 
 import io.rondo.api.SaveMode;
+import io.rondo.base.config.JvmDefaults;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorCode;
@@ -27,6 +28,7 @@ import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
+import io.rondo.jobmaster.client.protocol.Surroundings;
 import io.rondo.jobmaster.client.protocol.TaskRequests;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -77,22 +79,22 @@ public final class JobPreparation {
     private JobSubmission prepared(JobRequest request, SubmissionListener listener) {
         PlannedJob job = new JobSubmitter(storages, paths, KeySampler::withRanges)
                 .prepare(request, output -> requireWritable(target(output, request.settings())), listener);
-        // Local files are not uploaded, so the store may go on starting until the job file is ready.
-        JobSubmission submission = submission(
-                request, job, new Artifacts(paths.local() ? null : store.get(), paths.local()), otherProcesses(job));
-        write(submission.jobFile(), encoded(JobFile.of(job)));
-        return submission;
-    }
-
-    /** Empty if the tasks are threads of this process. */
-    private Optional<TaskSurroundings> otherProcesses(PlannedJob job) {
         List<String> options = new TaskRequests(job.settings()).javaOptions(false);
-        boolean alone = Settings.ofJob(SettingKey.JVM_PER_TASK, job.settings()).flag(SettingKey.JVM_PER_TASK);
-        if (paths.local() && options.isEmpty() && !alone) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                new TaskSurroundings(paths.local() ? System.getenv() : Map.of(), options, path -> false, true));
+        boolean elsewhere = !paths.local()
+                || !options.isEmpty()
+                || Settings.ofJob(SettingKey.JVM_PER_TASK, job.settings()).flag(SettingKey.JVM_PER_TASK);
+        // A Hadoop job was written for tasks that have their own machine's surroundings, as on YARN.
+        boolean ofHadoop = job.settings().containsKey(JobSubmission.HADOOP_JOB);
+        Optional<Surroundings> surroundings =
+                elsewhere && !ofHadoop ? Optional.of(TaskSurroundings.of(request, job, storages)) : Optional.empty();
+        Optional<JvmDefaults> defaults = elsewhere && (paths.local() || !ofHadoop)
+                ? Optional.of(JvmDefaults.ofThisJvm(options))
+                : Optional.empty();
+        // Local files are not uploaded, so the store may go on starting until the job file is ready.
+        JobSubmission submission =
+                submission(request, job, new Artifacts(paths.local() ? null : store.get(), paths.local()), defaults);
+        write(submission.jobFile(), encoded(JobFile.of(job, surroundings)));
+        return submission;
     }
 
     /** The planner has checked the number of splits against the heap, but paths or a source can make them long. */
@@ -112,11 +114,11 @@ public final class JobPreparation {
         return submission(request, job, artifacts, Optional.empty());
     }
 
-    /** Describes a planned job as above, and names what its code will not find in the processes of its tasks. */
+    /** Describes a planned job as above, with the defaults that the processes of its tasks are to have. */
     public static JobSubmission submission(
-            JobRequest request, PlannedJob job, Artifacts artifacts, Optional<TaskSurroundings> otherProcesses) {
+            JobRequest request, PlannedJob job, Artifacts artifacts, Optional<JvmDefaults> defaults) {
         Map<String, String> settings = new TreeMap<>(job.settings());
-        otherProcesses.ifPresent(tasks -> settings.putAll(tasks.check(request, job)));
+        defaults.ifPresent(given -> settings.put(JvmDefaults.SETTING, given.text()));
         List<Artifact> code = new ArrayList<>();
         request.jars().forEach(jar -> code.add(artifacts.bring("jar", jar)));
         request.libraries().forEach(jar -> code.add(artifacts.bring("lib", jar)));

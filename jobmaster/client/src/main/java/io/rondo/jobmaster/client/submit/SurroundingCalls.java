@@ -1,13 +1,19 @@
 package io.rondo.jobmaster.client.submit;
 
-import io.rondo.base.config.JvmDefault;
 import io.rondo.engine.planned.analysis.TaskCode.Call;
+import io.rondo.jobmaster.client.protocol.Surroundings.Kind;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Knows which calls of the JDK take something from their process's surroundings. The patterns match {@link Call#signature}. */
-record SurroundingCalls(List<Call> all) {
+/**
+ * Knows which calls of the JDK take something from their process's surroundings. The patterns match {@link Call#signature}.
+ *
+ * @param matters whether a call's result is more than logged
+ */
+record SurroundingCalls(List<Call> all, Predicate<Call> matters) {
     private static final Pattern VARIABLE = Pattern.compile("java/lang/System\\.getenv.*");
 
     private static final Pattern PROPERTY = Pattern.compile(
@@ -18,6 +24,10 @@ record SurroundingCalls(List<Call> all) {
     private static final Pattern FILE =
             Pattern.compile("java/(io/(File|FileReader|FileInputStream|RandomAccessFile)\\.<init>"
                     + "|nio/file/(Path\\.of|Paths\\.get))\\(Ljava/lang/String;.*");
+
+    private static final Pattern OPENS = Pattern.compile(
+            "java/(nio/file/Files\\.|nio/channels/|util/Scanner\\.<init>"
+                    + "|io/(FileReader|FileInputStream|RandomAccessFile|File\\.(exists|is[FD]|can|list|length|lastModified))).*");
 
     private static final Pattern TIME_ZONE =
             Pattern.compile("java/(time/(ZoneId\\.systemDefault|Clock\\.systemDefaultZone"
@@ -54,23 +64,25 @@ record SurroundingCalls(List<Call> all) {
     private static final Pattern CASE = Pattern.compile("java/lang/String\\.to(Lower|Upper)Case\\(\\).*");
 
     List<Call> ofVariables() {
-        return matching(VARIABLE);
+        return used(VARIABLE).toList();
     }
 
     List<Call> ofProperties() {
-        return matching(PROPERTY);
+        return used(PROPERTY).toList();
     }
 
     boolean setsProperty(String name) {
         return matching(SETS_PROPERTY).stream().anyMatch(call -> call.literal().equals(Optional.of(name)));
     }
 
+    /** Code that never looks at a file only works on the text of its paths. */
     List<Call> ofFiles() {
-        return matching(FILE);
+        return matching(OPENS).isEmpty() ? List.of() : used(FILE).toList();
     }
 
-    Optional<Call> firstUseOf(JvmDefault used) {
+    Optional<Call> firstUseOfDefault(Kind used) {
         return switch (used) {
+            case VARIABLE, PROPERTY, RELATIVE_PATH -> Optional.empty();
             case TIME_ZONE -> first(TIME_ZONE).or(this::firstWithoutZone);
             case CHARACTER_SET -> first(CHARACTER_SET);
             case LOCALE -> first(LOCALE);
@@ -88,7 +100,11 @@ record SurroundingCalls(List<Call> all) {
     }
 
     private Optional<Call> first(Pattern signature) {
-        return matching(signature).stream().findFirst();
+        return used(signature).findFirst();
+    }
+
+    private Stream<Call> used(Pattern signature) {
+        return matching(signature).stream().filter(matters);
     }
 
     private List<Call> matching(Pattern signature) {

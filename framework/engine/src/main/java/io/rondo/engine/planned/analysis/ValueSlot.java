@@ -1,0 +1,138 @@
+package io.rondo.engine.planned.analysis;
+
+import java.lang.reflect.Field;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * A place at which a program's functions keep values: a captured variable or a field, as it is reached from a step or a static field.
+ * The elements of a collection are in the collection's slot, and their fields in its children. The slot's hash is a sum, so that it does
+ * not depend on the order in which the values are met. For one thread.
+ */
+public final class ValueSlot {
+    private static final String ORDER = "order";
+
+    private final String name;
+    private final ValueSlot parent;
+    private final Map<String, ValueSlot> children = new LinkedHashMap<>();
+
+    /** Each with one of its objects. There are several if the slot is that of several lambdas. */
+    private final Map<Field, Object> fields = new LinkedHashMap<>();
+
+    private long hash;
+    private boolean excused;
+    private boolean ofRows;
+
+    /** @param parent null for a step, or for all static fields */
+    ValueSlot(ValueSlot parent, String name) {
+        this.parent = parent;
+        this.name = name;
+    }
+
+    /** The same in each definition of a program, on every machine. */
+    public String name() {
+        return parent == null ? name : parent.name() + "/" + name;
+    }
+
+    /** 0 if it holds only nulls. */
+    public long hash() {
+        return hash;
+    }
+
+    void add(long ofValue) {
+        hash += ofValue;
+    }
+
+    /** Leaves it and its children out of the comparison. */
+    void excuse() {
+        excused = true;
+    }
+
+    /** Its values are a step's records, so all that they hold matters. */
+    void holdRows() {
+        ofRows = true;
+    }
+
+    /** The names of a lambda's fields tell only their places, and that of its class differs between JVMs. */
+    ValueSlot child(Field field, Object owner) {
+        Class<?> type = field.getDeclaringClass();
+        ValueSlot child = child(
+                type.isHidden()
+                        ? field.getName() + " " + field.getType().getName()
+                        : type.getName() + "." + field.getName());
+        child.fields.putIfAbsent(field, owner);
+        return child;
+    }
+
+    /** Holds the positions of the elements. */
+    ValueSlot order() {
+        return child(ORDER);
+    }
+
+    private ValueSlot child(String key) {
+        ValueSlot child = children.get(key);
+        if (child == null) {
+            child = new ValueSlot(this, key);
+            children.put(key, child);
+        }
+        return child;
+    }
+
+    void collect(Map<String, ValueSlot> byName) {
+        if (!excused) {
+            if (parent != null || ofRows) {
+                byName.put(name(), this);
+            }
+            for (ValueSlot child : children.values()) {
+                child.collect(byName);
+            }
+        }
+    }
+
+    /** The name of the collection's slot, if this one holds its order. Otherwise null. */
+    public String orderOf() {
+        return parent != null && name.equals(ORDER) ? parent.name() : null;
+    }
+
+    /** Such as {@code a captured Instant} or {@code the field Load.salt}. */
+    public String shown() {
+        if (orderOf() != null) {
+            return "the order of " + parent.shown();
+        } else if (fields.isEmpty()) {
+            return "a value";
+        }
+        Field field = fields.keySet().iterator().next();
+        return field.getDeclaringClass().isHidden()
+                ? "a captured " + field.getType().getSimpleName()
+                : "the field " + field.getDeclaringClass().getSimpleName() + "." + field.getName();
+    }
+
+    /** Whether the code of the steps does more with its values than log them. */
+    public boolean matters(TaskCode code) {
+        return orderOf() == null ? matters(code, false) : !parent.isOfRows() && parent.matters(code, true);
+    }
+
+    private boolean isOfRows() {
+        return ofRows || (parent != null && parent.isOfRows());
+    }
+
+    private boolean matters(TaskCode code, boolean ofOrder) {
+        for (Map.Entry<Field, Object> held : fields.entrySet()) {
+            Field field = held.getKey();
+            Class<?> type = field.getDeclaringClass();
+            boolean used = type.isHidden()
+                    ? code.inSteps(ofOrder).variableMatters(held.getValue(), indexOfVariable(field))
+                    : code.inSteps(ofOrder).fieldMatters(field);
+            // A record that is emitted, printed or compared shows all its components.
+            if (used || (type.isRecord() && !ofOrder && parent.matters(code, false))) {
+                return true;
+            }
+        }
+        return isOfRows();
+    }
+
+    /** The JDK calls them {@code arg$1}, {@code arg$2} and so on. */
+    private static int indexOfVariable(Field field) {
+        return Integer.parseInt(field.getName().substring(field.getName().indexOf('$') + 1)) - 1;
+    }
+}
