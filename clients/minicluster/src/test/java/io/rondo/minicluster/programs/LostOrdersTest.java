@@ -9,7 +9,7 @@ import io.rondo.base.error.Finding;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** A sort whose order a later step throws away is refused before a limit, and gets a notice if it has no use. */
+/** A sort whose order a later step throws away is refused before a limit, and gets a warning if it has no use. */
 class LostOrdersTest {
     private static Dataset<Integer, Integer> joined(Dataset<?, Integer> left, Dataset<?, Integer> right) {
         return left.join(right, n -> n, n -> n, (one, other) -> one);
@@ -28,8 +28,8 @@ class LostOrdersTest {
         assertLost(
                 "^join .* sortedBy ", all -> joined(all, all.sortedBy(n -> n)).limit(1));
         assertLost(
-                "^distinct .* show ",
-                all -> all.sortedBy(n -> n).map(n -> -n).distinct().show(1));
+                "among ties",
+                all -> all.sortedByDescending(n -> n).sortedBy(n -> n / 10).limit(1));
         assertLost("^union ", all -> all.sortedBy(n -> n).union(all).limit(1));
         assertLost(
                 "order of sortedBy ",
@@ -46,20 +46,21 @@ class LostOrdersTest {
     }
 
     @Test
-    void aSortBeforeAGroupingGetsANotice() throws Exception {
+    void aSortBeforeAGroupingGetsAWarning() throws Exception {
         ofSteps(all -> all.sortedBy(n -> n)
                         .groupBy(n -> 1)
                         .mapGroups(group -> group.iterator().next()))
-                .assertNotices("order of sortedBy ");
-        ofSteps(all -> all.sortedBy(n -> n).distinct().groupBy(n -> 1).count()).assertNotices("order of sortedBy ");
+                .assertWarns("order of sortedBy ");
+        ofSteps(all -> all.sortedBy(n -> n).distinct().groupBy(n -> 1).count()).assertWarns("order of sortedBy ");
     }
 
     @Test
-    void aSortWhoseOrderReachesNoOutputGetsANotice() throws Exception {
-        ofSteps(all -> all.keyBy(n -> n).sorted().distinct()).assertNotices("^distinct .* sorted ");
-        ofSteps(all -> all.sortedByDescending(n -> n).distinct()).assertNotices("^distinct .* sortedByDescending ");
-        ofSteps(all -> joined(all.sortedBy(n -> n), all)).assertNotices("^join ");
-        ofSteps(all -> all.sortedBy(n -> n).union(all)).assertNotices("^union ");
+    void aSortWhoseOrderReachesNoOutputGetsAWarning() throws Exception {
+        ofSteps(all -> all.keyBy(n -> n).sorted().distinct()).assertWarns("^distinct .* sorted ");
+        ofSteps(all -> all.sortedByDescending(n -> n).distinct()).assertWarns("^distinct .* sortedByDescending ");
+        ofSteps(all -> all.sortedBy(n -> n).map(n -> -n).distinct().show(1)).assertWarns("^distinct ");
+        ofSteps(all -> joined(all.sortedBy(n -> n), all)).assertWarns("^join ");
+        ofSteps(all -> all.sortedBy(n -> n).union(all)).assertWarns("^union ");
     }
 
     @Test
@@ -76,6 +77,8 @@ class LostOrdersTest {
         ofSteps(all -> joined(all, all.top(1, n -> n))).assertQuietly("3");
         ofSteps(all -> joined(all.groupBy(n -> 1).top(1, n -> n), all)).assertQuietly("3");
         ofSteps(all -> joined(all.top(2, n -> n), all).groupBy(n -> 1).count()).assertQuietly("2");
+        ofSteps(all -> all.sortedBy(n -> n).limit(2).sortedByDescending(n -> n).limit(1))
+                .assertQuietly("2");
         ofSteps(all -> all.limit(1).distinct()).assertQuietly("3");
         ofSteps(all -> all.sortedBy(n -> n).rowNumber((n, row) -> n - row).limit(1))
                 .assertQuietly("0");

@@ -8,7 +8,7 @@ public final class LineBreak extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
     LineBreak() {
-        super("A key or value of Text.table has a line break, so its record would be read as several."
+        super("A key or value of Text.table has a line break (\\n or \\r), so its record would be read as several."
                 + " Replace the line break, or write CSV or JSON, which keep it.");
     }
 }

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 /** Finds the line of the program that is calling the API. */
 final class CallSites {
     /** The classes that call the API on a program's behalf, as the JDK does in {@code inputs.stream().map(plan::read)}. */
-    private static final Pattern NOT_PROGRAM =
-            Pattern.compile("(java|io\\.rondo\\.(api|engine|formats\\.table))\\..*|io\\.rondo\\.client\\.[^.]*");
+    private static final Pattern NOT_PROGRAM = Pattern.compile(
+            "(java|io\\.rondo\\.(api|base\\.(error|log)|engine|formats\\.table))\\..*|io\\.rondo\\.client\\.[^.]*");
 
     /** The other classes that may refuse what a program gives them. */
     private static final String REFUSING = "(jdk|io\\.rondo\\.(formats|plan|kryo|jdbc|iceberg|cli\\.copy))\\..*";

@@ -221,7 +221,8 @@ final class Submission {
                     job.arguments(),
                     List.of(),
                     Map.of(),
-                    need.map(reason -> withOriginals(given, reason)).orElse(given),
+                    need.map(reason -> withOriginals(given, reason, needs.freshClasses()))
+                            .orElse(given),
                     SaveMode.ERROR_IF_EXISTS);
             Map<String, String> settings = new HashMap<>(plain.settings());
             settings.put(JobSubmission.HADOOP_JOB, loan);
@@ -255,10 +256,15 @@ final class Submission {
     }
 
     /** The settings of a job whose tasks cannot run on copies of its classes. Tells the user what follows from that. */
-    private Settings withOriginals(Settings given, String reason) {
+    private Settings withOriginals(Settings given, String reason, boolean changesStatics) {
         String key = SettingKey.JVM_PER_TASK.key();
         if (session.embedded() || given.given().containsKey(key)) {
-            Warnings.notice("The job's tasks run one at a time, as on Hadoop's local runner, since " + reason + ".");
+            String fact = "The job's tasks run one at a time, as on Hadoop's local runner, since " + reason + ".";
+            if (changesStatics) {
+                Warnings.give(fact + " Each finds what the others have left in static fields.");
+            } else {
+                Warnings.notice(fact);
+            }
             return given;
         }
         Warnings.notice("Each of the job's tasks gets a JVM of its own, since " + reason + ".");

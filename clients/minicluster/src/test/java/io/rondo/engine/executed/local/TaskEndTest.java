@@ -22,7 +22,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -92,8 +94,18 @@ class TaskEndTest {
         }
     }
 
+    static final class ThroughQueue implements Mapper<Long, Void, Long, Long> {
+        private final Queue<Runnable> work = new ConcurrentLinkedQueue<>();
+
+        @Override
+        public void map(Long n, Void none, Emitter<Long, Long> out) {
+            work.add(() -> out.emit(n, n));
+            new Thread(() -> work.remove().run()).start();
+        }
+    }
+
     @ParameterizedTest
-    @ValueSource(classes = {InPool.class, InCallback.class, InOwnThread.class, AsRunnable.class})
+    @ValueSource(classes = {ThroughQueue.class, InPool.class, InCallback.class, InOwnThread.class, AsRunnable.class})
     void codeThatLetsAnotherThreadEmitIsRefusedBeforeItRuns(Class<? extends Mapper<Long, Void, Long, Long>> mapper) {
         RondoException refusal = assertThrows(
                 RondoException.class, () -> lines(plan -> numbers(plan).map(mapper)));
@@ -118,8 +130,19 @@ class TaskEndTest {
         }
     }
 
+    static final class CollectsInPool implements Mapper<Long, Void, Long, Long> {
+        @Override
+        public void map(Long n, Void none, Emitter<Long, Long> out) {
+            List<Long> results = new ArrayList<>();
+            Emitter<Long, Long> collecting = (key, value) -> results.add(value);
+            ForkJoinPool.commonPool().submit(() -> collecting.emit(n, n)).join();
+            out.emit(n, results.get(0));
+        }
+    }
+
     @Test
     void threadsMayComputeWhatTheTaskEmits() throws Exception {
+        assertEquals(List.of("0", "1", "2"), lines(plan -> numbers(plan).map(CollectsInPool.class)));
         assertEquals(
                 List.of("-1", "-1", "-1", "0", "2", "4"),
                 lines(plan -> numbers(plan).map(WaitsForItsThreads.class)));

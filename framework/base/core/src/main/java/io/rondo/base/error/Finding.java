@@ -11,6 +11,8 @@ import java.util.Optional;
 public enum Finding {
     /** A task's {@code close} releases a static field, which other tasks may still need. */
     CLOSES_STATIC_FIELD,
+    /** A step has a thread that may emit. If it does, the job fails in any case. */
+    EMITTED_ELSEWHERE,
     /** All rows of an input, or all for a table, are rejects. */
     INPUT_ALL_BAD,
     /** The job's code reads a variable, a property or the like that its tasks will not have. */

@@ -8,6 +8,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,8 +18,10 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
@@ -123,6 +126,21 @@ public final class FieldCode {
             code.addAll(reached(type, "<clinit>", "()V", seen));
         }
         return code.stream().anyMatch(instruction -> accesses(instruction, Opcodes.GETFIELD, field));
+    }
+
+    /** The texts and whole numbers that {@code compareTo} names, and so may treat in a way of their own. */
+    public static Set<Object> constantsOfOrder(Class<?> type) {
+        Set<Object> constants = new LinkedHashSet<>();
+        for (AbstractInsnNode instruction : reached(type, "compareTo", "(Ljava/lang/Object;)I", new HashSet<>())) {
+            if (instruction instanceof LdcInsnNode load) {
+                constants.add(load.cst);
+            } else if (instruction instanceof IntInsnNode push) {
+                constants.add(push.operand);
+            } else if (instruction.getOpcode() == Opcodes.ICONST_M1) {
+                constants.add(-1);
+            }
+        }
+        return constants;
     }
 
     /** The instructions of a method, and of the methods and lambdas of its class that it reaches. */

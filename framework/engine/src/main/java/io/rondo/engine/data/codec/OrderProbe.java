@@ -120,9 +120,39 @@ final class OrderProbe {
                 greater[later] = fromEnd(samples, 2)[later];
                 signs.addAll(signs(List.of(properties.madeUp(less), properties.madeUp(greater))));
             }
+            if (misplacesSpecialValue(properties, samples, i)) {
+                signs.add(1);
+            }
             verdict = verdict.or(leftOut ? Verdict.OTHER : ofPairs(signs));
         }
         return verdict;
+    }
+
+    /** Whether null, or a constant of the method such as {@code "*"}, has another place than its encoding. */
+    @SuppressWarnings("unchecked")
+    private static boolean misplacesSpecialValue(Properties properties, List<List<?>> samples, int index) {
+        Properties.Property property = properties.all().get(index);
+        List<Object> specials = new ArrayList<>(FieldCode.constantsOfOrder(properties.owner()));
+        specials.add(null);
+        for (Object special : specials) {
+            for (Object sample : samples.get(index)) {
+                Object[] one = fromEnd(samples, 1);
+                Object[] other = fromEnd(samples, 1);
+                one[index] = special;
+                other[index] = sample;
+                try {
+                    int expected =
+                            special == null ? -1 : Integer.signum(((Comparable<Object>) special).compareTo(sample));
+                    int given = ((Comparable<Object>) properties.madeUp(one)).compareTo(properties.madeUp(other));
+                    if (Integer.signum(given) * (property.descending() ? -expected : expected) < 0) {
+                        return true;
+                    }
+                } catch (RuntimeException noValueOfThisComponent) {
+                    // other values decide
+                }
+            }
+        }
+        return false;
     }
 
     /** Ties show that the method looks up or rounds what it compares, which the samples cannot judge. */

@@ -3,6 +3,7 @@ package io.rondo.engine.executed.attempt;
 import io.rondo.base.lifecycle.BoundedWait;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.TaskStreams;
+import io.rondo.base.log.Warnings;
 import java.io.Closeable;
 import java.io.Flushable;
 import java.io.IOException;
@@ -118,11 +119,20 @@ public final class SharedObjects implements Closeable {
         Object made = Objects.requireNonNull(
                 maker.make(), () -> "The function that makes the shared object " + key + " has returned null.");
         if (made instanceof AutoCloseable resource) {
-            resources.add(resource);
+            resources.add(key instanceof String name ? () -> close(name, resource) : resource);
         }
         objects.putIfAbsent(key, made);
         if (closed) { // a cancelled attempt has outlived its job
             resources.close();
+        }
+    }
+
+    private static void close(String name, AutoCloseable resource) {
+        try {
+            resource.close();
+        } catch (Exception e) {
+            Warnings.give("The shared object " + name + " failed to close after the job: " + e
+                    + ". If it holds data back, make it Flushable, so that each task flushes it.");
         }
     }
 

@@ -1,7 +1,8 @@
 package io.rondo.engine.planned.analysis;
 
 import io.rondo.api.Emitter;
-import io.rondo.base.error.RondoException;
+import io.rondo.base.error.Finding;
+import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.bytecode.ClassFile;
 import io.rondo.engine.planned.analysis.code.CallGraph;
 import io.rondo.engine.planned.analysis.code.Callee;
@@ -12,10 +13,12 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.Step;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.Timer;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -23,6 +26,7 @@ import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
@@ -31,7 +35,8 @@ import org.objectweb.asm.tree.TypeInsnNode;
  * can fail any more.
  *
  * <p>It looks at the operands of each call that starts work elsewhere. If one is a lambda, a new object or {@code this}, it follows that
- * function through the program's own methods to a call of {@link Emitter#emit}.
+ * function through the program's own methods to a call of {@link Emitter#emit}. In a step that has such a call, it follows every
+ * {@link Runnable} and {@link Callable} lambda too, since a queue may take it there.
  */
 public final class EmittingThreads {
     private static final List<Class<?>> STARTERS =
@@ -46,7 +51,6 @@ public final class EmittingThreads {
         this.own = new LinkedHashSet<>(own);
     }
 
-    /** Throws USER {@code emitted-elsewhere}. */
     public static void refuse(JobPlan plan, PlanEffects effects) {
         for (Step step : plan.neededSteps()) {
             new EmittingThreads(effects.ownMethods(step))
@@ -57,19 +61,31 @@ public final class EmittingThreads {
     private void refuse(Collection<?> functions) {
         for (Callee method : own) {
             for (AbstractInsnNode instruction : method.code().instructions) {
-                if (instruction instanceof MethodInsnNode call
-                        && emitsElsewhere(method, call)
-                        && functions.stream().allMatch(EmittingThreads::hasKnownBody)) {
+                if (emitsElsewhere(method, instruction) && isCertain(functions)) {
                     String place = ClassFile.of(method.owner())
-                            .flatMap(file -> file.lineOf(method.code(), call))
+                            .flatMap(file -> file.lineOf(method.code(), instruction))
                             .orElse(method.owner().getName());
-                    throw RondoException.user(
-                            "emitted-elsewhere",
+                    Warnings.refuse(
+                            Finding.EMITTED_ELSEWHERE,
                             "The code at " + place + " lets another thread emit records, and only the task's own may do"
                                     + " that. Use mapConcurrent, or wait for the thread's results and emit them in map or cleanup.");
+                    return;
                 }
             }
         }
+    }
+
+    /** Not if the step has an emitter of its own, which may be the one that the thread uses. */
+    private boolean isCertain(Collection<?> functions) {
+        return functions.stream().allMatch(EmittingThreads::hasKnownBody)
+                && own.stream()
+                        .noneMatch(method -> Emitter.class.isAssignableFrom(method.owner())
+                                || Stream.of(method.code().instructions.toArray())
+                                        .anyMatch(made -> makesLambda(made, Emitter.class)));
+    }
+
+    private static boolean makesLambda(AbstractInsnNode instruction, Class<?> type) {
+        return instruction instanceof InvokeDynamicInsnNode made && made.desc.endsWith(")" + Type.getDescriptor(type));
     }
 
     /** The code that was found for any other lambda may be that of its neighbour. */
@@ -78,24 +94,38 @@ public final class EmittingThreads {
                 || LambdaBody.of(function, List.of()).size() == 1;
     }
 
-    private boolean emitsElsewhere(Callee method, MethodInsnNode call) {
+    private boolean emitsElsewhere(Callee method, AbstractInsnNode instruction) {
         try {
-            return takesWork(call)
-                    && STARTERS.stream()
-                            .anyMatch(type -> type.isAssignableFrom(Members.load(method.owner(), call.owner)))
-                    && CallGraph.reach(functionsOf(method, call), this::calledBy).stream()
-                            .flatMap(EmittingThreads::callsIn)
-                            .anyMatch(EmittingThreads::emits);
+            if (makesLambda(instruction, Runnable.class) || makesLambda(instruction, Callable.class)) {
+                return leadToEmit(Collections.singletonList(target(
+                                method,
+                                LambdaBody.madeBy(method.owner(), instruction).call())))
+                        && own.stream().anyMatch(other -> callsIn(other).anyMatch(call -> startsWork(other, call)));
+            }
+            return instruction instanceof MethodInsnNode call
+                    && startsWork(method, call)
+                    && leadToEmit(functionsOf(method, call));
         } catch (UnknownCode unreadable) {
             return false; // the task's check remains
         }
     }
 
-    /** Spares most calls the loading of their class. */
-    private static boolean takesWork(MethodInsnNode call) {
-        return call.name.equals("start")
+    private boolean leadToEmit(List<Callee> functions) {
+        return CallGraph.reach(functions, this::calledBy).stream()
+                .flatMap(EmittingThreads::callsIn)
+                .anyMatch(EmittingThreads::emits);
+    }
+
+    private static boolean startsWork(Callee method, MethodInsnNode call) {
+        // Spares most calls the loading of their class.
+        boolean mayStart = call.name.equals("start")
                 || call.desc.contains("Ljava/lang/Runnable;")
-                || (call.owner.startsWith("java/util/") && !call.owner.startsWith("java/util/stream/"));
+                || call.owner.startsWith("java/util/concurrent/")
+                || call.owner.equals("java/util/Timer");
+        return call.desc.contains("Ljava/util/concurrent/Executor;")
+                || (mayStart
+                        && STARTERS.stream()
+                                .anyMatch(type -> type.isAssignableFrom(Members.load(method.owner(), call.owner))));
     }
 
     private List<Callee> functionsOf(Callee method, MethodInsnNode call) {

@@ -6,14 +6,14 @@ import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.Step;
+import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * Refuses a {@code limit} after a step that has thrown away the order of a sort, since it would take other records than the first.
- * The same holds for a {@code show}, if the sort has no other use. Before an output, such a sort changes no row, and gets a notice.
+ * Before an output or a {@code show}, a sort without another use gets a warning: it may be needless, or its order may have been meant.
  */
 final class LostOrders {
     private static final Set<String> SORTS = Set.of("sortedBy", "sortedByDescending", "orderBy");
@@ -24,8 +24,13 @@ final class LostOrders {
      *
      * @param selects whether the sort has also chosen the records, so that it has a use without its order
      * @param lostAt null while the order holds
+     * @param ofTies null, or the order that this sort has replaced. A stream would keep that among ties
      */
-    private record Order(Step sort, boolean selects, Step lostAt) {
+    private record Order(Step sort, boolean selects, Step lostAt, Order ofTies) {
+        Order(Step sort, boolean selects, Step lostAt) {
+            this(sort, selects, lostAt, null);
+        }
+
         Order lost(Step step) {
             return lostAt == null ? new Order(sort, selects, step) : this;
         }
@@ -37,8 +42,11 @@ final class LostOrders {
     /** The sorts whose order reaches a step that can tell. */
     private final BitSet used = new BitSet();
 
-    /** By the ids of the outputs and shows. */
-    private final Map<Integer, Order> lostBeforeEnd = new TreeMap<>();
+    /** The orders that do not reach an output or a show. */
+    private final List<Order> lostBeforeEnd = new ArrayList<>();
+
+    /** The orders that a second sort has replaced before a limit. */
+    private final List<Order> replacedBeforeLimit = new ArrayList<>();
 
     private LostOrders(JobPlan plan) {
         this.plan = plan;
@@ -55,17 +63,20 @@ final class LostOrders {
                 orders[step.id()] = after(step, before(step));
             }
         }
-        lostBeforeEnd.forEach((end, order) -> {
-            if (order.selects || used.get(order.sort.id())) {
-                return;
+        for (Order order : replacedBeforeLimit) {
+            if (!used.get(order.sort.id())) {
+                Warnings.refuse(
+                        Finding.LOST_ORDER,
+                        loss(order)
+                                + " among ties, so limit would take any of them. Sort once, by both, with orderBy.");
             }
-            if (plan.steps().get(end).form() instanceof Form.Print) {
-                refuse(order, "show");
-            } else {
-                Warnings.notice(loss(order) + ", so its records come in any order. Sort after that step, or sort each"
+        }
+        for (Order order : lostBeforeEnd) {
+            if (!order.selects && !used.get(order.sort.id())) {
+                Warnings.give(loss(order) + ", so its records come in any order. Sort after that step, or sort each"
                         + " group with groupBy(…).sortedBy(…).");
             }
-        });
+        }
     }
 
     /** The order of the first input, or else that of another which was sorted for nothing but its order. */
@@ -83,7 +94,10 @@ final class LostOrders {
         Action action = step.action();
         if (action instanceof Action.Gather gather) {
             if (gather.format().totalOrder()) {
-                return takesTasksInTurn(step) ? inTurn(step, order) : new Order(step, false, null);
+                boolean replaces = order != null && !order.selects && order.lostAt == null;
+                return takesTasksInTurn(step)
+                        ? inTurn(step, order)
+                        : new Order(step, false, null, replaces ? order.lost(step) : null);
             } else if (SELECTIONS.contains(step.verb())
                     && gather.format().keys().fixedLength() == 0) {
                 return new Order(step, true, null);
@@ -92,7 +106,7 @@ final class LostOrders {
         if (order == null) {
             return null;
         } else if (action.isEnd() && !step.verb().equals("check") && order.lostAt != null) {
-            lostBeforeEnd.put(step.id(), order);
+            lostBeforeEnd.add(order);
         } else if (order.lostAt == null && seesOrder(step)) {
             used.set(order.sort.id());
         } else if (groups(step)) {
@@ -118,8 +132,13 @@ final class LostOrders {
         if (order == null || !step.verb().equals("limit")) {
             return order;
         } else if (order.lostAt != null) {
-            refuse(order, step.shown());
+            Warnings.refuse(
+                    Finding.LOST_ORDER,
+                    loss(order) + ", so " + step.shown()
+                            + " would take any records instead of the first. Sort right before it.");
             return null;
+        } else if (order.ofTies != null) {
+            replacedBeforeLimit.add(order.ofTies);
         }
         used.set(order.sort.id());
         return new Order(step, true, null);
@@ -138,12 +157,6 @@ final class LostOrders {
                 || (step.action() instanceof Action.Gather gather
                         && !step.verb().equals("distinct")
                         && (gather.reduces() || gather.format().fold().isPresent()));
-    }
-
-    private static void refuse(Order order, String taker) {
-        Warnings.refuse(
-                Finding.LOST_ORDER,
-                loss(order) + ", so " + taker + " would take any records instead of the first. Sort right before it.");
     }
 
     private static String loss(Order order) {

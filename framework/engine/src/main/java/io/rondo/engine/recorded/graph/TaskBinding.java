@@ -73,7 +73,9 @@ public final class TaskBinding {
                     code.close();
                 }
             } catch (Exception e) {
-                LOG.warn("{} failed to close: {}", code.getClass().getSimpleName(), e.toString());
+                if (!cleanedUp) {
+                    LOG.warn("{} failed to close: {}", code.getClass().getSimpleName(), e.toString());
+                }
                 ofTask.closeFailure.compareAndSet(null, e);
             }
         }

@@ -79,6 +79,20 @@ class OrderProbeTest {
         }
     }
 
+    record TotalFirst(String word) implements Comparable<TotalFirst> {
+        @Override
+        public int compareTo(TotalFirst other) {
+            return word.equals("TOTAL") ? -1 : other.word.equals("TOTAL") ? 1 : word.compareTo(other.word);
+        }
+    }
+
+    record NullLast(String word) implements Comparable<NullLast> {
+        @Override
+        public int compareTo(NullLast other) {
+            return Comparator.nullsLast(String::compareTo).compare(word, other.word);
+        }
+    }
+
     private static void assertVerdict(Verdict expected, int fixed, Class<?>... types) {
         for (Class<?> type : types) {
             assertEquals(expected, OrderProbe.of(DataType.of(type), fixed), type::getName);
@@ -92,7 +106,7 @@ class OrderProbeTest {
 
     @Test
     void anotherOrderIsFound() {
-        assertVerdict(Verdict.OTHER, 0, Term.class, ByScore.class, Numbered.class);
+        assertVerdict(Verdict.OTHER, 0, Term.class, ByScore.class, Numbered.class, TotalFirst.class, NullLast.class);
     }
 
     @Test
