@@ -206,7 +206,8 @@ class ExplainTest {
     void saysWhyAStepRunsInOneTask() throws IOException {
         String text = explain(ExitCode.SUCCEEDED, "Numbers", input("in"));
         assertTrue(
-                text.contains("map [objects in one task: map at Count.java:32 depends on the records before]"), text);
+                text.contains("map [objects in one task: map at Count.java:32 depends on a captured AtomicLong]"),
+                text);
     }
 
     @Test

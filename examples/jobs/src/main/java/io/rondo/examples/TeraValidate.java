@@ -22,6 +22,7 @@ public final class TeraValidate implements Program {
     public void define(Plan plan, Args args) {
         plan.read(Records.binary(args.get(0), TeraGen.KEY, TeraGen.ROW))
                 .map(FileRanges.class)
+                .perTask()
                 .reducers(1)
                 .reduce(RangeBorders.class)
                 .write(Text.table(args.get(1)));

@@ -99,8 +99,7 @@ public interface Dataset<K, V> extends Shuffled<K, V>, RowWriting<K, V> {
      *
      * <p>If the step has several splits of input, its records are shuffled to the single task, so their type must be known.
      * If a later {@link Mapper} asks for its input file, or if the job keeps rejects, the single task reads the files itself
-     * instead. That is not possible for a union, a connector, or more than 2,000 splits or files, and such a job gets a
-     * warning.
+     * instead. That is not possible for a union, a connector, or more than 2,000 splits or files, and such a job is refused.
      *
      * @throws IllegalPlan if that step has no function, mapper, reducer or command that one task could run in turn, as
      *     with a fold or {@link #mapConcurrent}
@@ -109,7 +108,7 @@ public interface Dataset<K, V> extends Shuffled<K, V>, RowWriting<K, V> {
 
     /**
      * Declares that each task may have its own copy of the state of the step before this call: {@code
-     * rows.filter(seen::add).perTask()}. That state then causes no warning, and does not make the step sequential.
+     * rows.filter(seen::add).perTask()}. The step then keeps its many tasks. This does not cover a static field.
      */
     Dataset<K, V> perTask();
 
@@ -121,8 +120,8 @@ public interface Dataset<K, V> extends Shuffled<K, V>, RowWriting<K, V> {
      * <p>Rondo then fits the step's tasks to the machine, and runs it on idle cores. Each thread gets its own instance, for
      * which {@code define} may run again. The job fails if {@code cleanup} emits.
      *
-     * <p>The declaration vouches for an instance, and not for static fields. If Rondo sees the step change one, the step runs as
-     * any step with state, and a notice names the field. For a table that all threads read, use {@link TaskContext#shared}.
+     * <p>The declaration vouches for an instance, and not for static fields. If Rondo sees the step change one, it
+     * overrules the declaration. For a table that all threads read, use {@link TaskContext#shared}.
      *
      * <p>A step needs no declaration if Rondo finds no state in its bytecode, as is usual
      * for a {@link Mapper} without fields, {@code setup} and {@code cleanup}. {@code bin/submit --explain} says which

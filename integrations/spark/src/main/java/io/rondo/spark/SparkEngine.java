@@ -106,16 +106,12 @@ public final class SparkEngine implements Engine {
         return new PreparedJob(submission.outputs(), () -> start(planned, new JobDescription(submission, file), start));
     }
 
-    /**
-     * Steps with state count only the executors that have registered before any wait, since released programs rely on that number of
-     * tasks. The memory of executors in other processes is not known.
-     */
+    /** The memory of executors in other processes is not known. */
     private JobRequest withSlots(JobRequest request) {
         ReducerCount here = request.reducers();
-        int forState = Math.max(driver.spark().defaultParallelism(), here.slots());
-        int slots = Math.max(driver.slots(), forState);
+        int slots = Math.max(driver.slots(), Math.max(driver.spark().defaultParallelism(), here.slots()));
         long taskMemory = driver.onOneMachine() ? here.taskMemory() * here.slots() / slots : 0;
-        return request.with(new ReducerCount(here.given(), slots, taskMemory, forState));
+        return request.on(slots, taskMemory);
     }
 
     private PlannedJob plan(JobRequest request, RunStart start) {

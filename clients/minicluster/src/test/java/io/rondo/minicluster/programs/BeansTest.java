@@ -18,6 +18,7 @@ import io.rondo.api.local.LocalJobRunner;
 import io.rondo.engine.planned.analysis.PlanEffects;
 import io.rondo.engine.planned.stage.Layouts;
 import io.rondo.engine.planned.stage.ObjectSteps;
+import io.rondo.engine.planned.stage.StateRule;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.formats.Avro;
@@ -275,8 +276,8 @@ class BeansTest {
                         totals.apply(sales(plan).map(sale -> new Refund())).write(Text.values("out")),
                 List.of());
 
-        assertEquals(List.of(), ObjectSteps.of(read, new PlanEffects(read)));
-        assertNotEquals(List.of(), ObjectSteps.of(made, new PlanEffects(made)));
+        assertEquals(List.of(), ObjectSteps.of(new StateRule(read, new PlanEffects(read))));
+        assertNotEquals(List.of(), ObjectSteps.of(new StateRule(made, new PlanEffects(made))));
     }
 
     @Test

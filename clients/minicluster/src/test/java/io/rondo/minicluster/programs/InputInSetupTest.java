@@ -1,6 +1,6 @@
 package io.rondo.minicluster.programs;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Args;
@@ -11,13 +11,11 @@ import io.rondo.api.Program;
 import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
 import io.rondo.api.local.TestJob;
-import io.rondo.engine.recorded.CountedNotices;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.junit.MiniClusterTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,17 +66,28 @@ class InputInSetupTest {
     }
 
     @Test
-    void aTaskWithSeveralFilesSaysWhereToAsk() throws Exception {
-        Observed observed = Observed.of(new Index(), books().toString(), "out");
-        assertEquals(List.of("rose\t|a.txt", "wine\t|b.txt"), observed.lines());
-        observed.assertNotices("empty in setup.*Call it in map");
+    void eachOfSeveralFilesGetsAMapper() throws Exception {
+        Observed.of(new Index(), books().toString(), "out").assertQuietly("rose\ta.txt|a.txt", "wine\tb.txt|b.txt");
     }
 
     @Test
-    void theNoticeReachesTheSubmitterAndStopsNoJob(MiniCluster cluster) throws Exception {
-        TestJob job = TestJob.of(Index.class, books(), directory.resolve("out")).setting("rondo.fail-on-warning", true);
-        List<String> notices = CountedNotices.of(cluster.run(job).counters());
-        assertEquals(1, notices.size());
-        assertTrue(notices.get(0).contains("Call it in map"), notices::toString);
+    void soItDoesIfTheMapperIsDeclared() throws Exception {
+        Program declared = (plan, args) ->
+                plan.read(Text.lines(args.get(0))).map(Names.class).stateless().write(Text.table(args.get(1)));
+        Observed.of(declared, books().toString(), "out").assertQuietly("rose\ta.txt|a.txt", "wine\tb.txt|b.txt");
+    }
+
+    @Test
+    void oneMapperCannotBeSetUpForSeveralFiles(MiniCluster cluster) throws Exception {
+        TestJob job = TestJob.of(InOneTask.class, books(), directory.resolve("out"));
+        String message = assertThrows(Exception.class, () -> cluster.run(job)).getMessage();
+        assertTrue(message.matches("(?s).*asks for its input in setup.*--accept files-lost.*"), message);
+    }
+
+    static final class InOneTask implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Text.lines(args.get(0))).map(Names.class).sequential().write(Text.table(args.get(1)));
+        }
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Adding a log line or extracting a method changes neither a function's result nor what is said about its state. */
+/** Adding a log line or extracting a method changes neither a function's result nor the number of its tasks. */
 @Tag("full")
 class StateRewritesTest {
     private static final List<String> LOGS =
@@ -73,9 +73,11 @@ class StateRewritesTest {
         compile(variants);
         Files.write(directory.resolve("in"), LINES);
         List<String> wrong = new ArrayList<>();
-        try (URLClassLoader loader = new WatchedLoader(directory)) {
+        try (URLClassLoader loader = new WatchedLoader(directory);
+                URLClassLoader withOwnStatics = new WatchedLoader(directory)) {
             for (int i = 0; i < variants.size(); i++) {
-                String outcome = outcome(loader.loadClass("P" + i).asSubclass(Program.class));
+                String outcome =
+                        outcome(loader.loadClass("P" + i).asSubclass(Program.class), withOwnStatics.loadClass("P" + i));
                 if (!outcome.equals(variants.get(i).outcome)) {
                     wrong.add(variants.get(i).description + ": " + outcome);
                 }
@@ -126,22 +128,20 @@ class StateRewritesTest {
         return Files.writeString(directory.resolve(name + ".java"), source).toString();
     }
 
-    private String outcome(Class<? extends Program> program) throws Exception {
+    private String outcome(Class<? extends Program> program, Class<?> copy) throws Exception {
         TestJob job = TestJob.of(program, directory.resolve("in"), directory.resolve("out"))
                 .setting("rondo.split-size", "8k")
                 .setting("rondo.fail-on-warning", true);
         try {
             var result = LocalJobRunner.run(job);
-            Object expected = program.getMethod("inTurn", List.class)
-                    .invoke(program.getConstructor().newInstance(), LINES);
+            Object expected = copy.getMethod("inTurn", List.class)
+                    .invoke(copy.getConstructor().newInstance(), LINES);
             if (!result.text("main").lines().toList().equals(expected)) {
                 return "wrong in silence";
             }
             return result.files().get("main").size() == 1 ? "SEQUENTIAL" : "PARALLEL";
         } catch (RuntimeException e) {
-            return e.toString().matches(".*map at P\\d+\\.java:\\d+ .*\\.sequential\\(\\).*\\.perTask\\(\\).*")
-                    ? "WARNED"
-                    : e.toString();
+            return e.toString();
         }
     }
 

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The declarations, warnings and notices about state. All jobs here fail on a warning. */
+/** The declarations, refusals and notices about state. All jobs here fail on a warning. */
 class StateRuleTest {
     private static final Logger LOG = Logger.getLogger("rows");
     private static final int ROWS = 3000;
@@ -53,7 +53,6 @@ class StateRuleTest {
 
     record Row(long id, long key) {}
 
-    /** Counts in a way that is none of the idioms. */
     static final class Strokes {
         private final StringBuilder strokes = new StringBuilder();
 
@@ -257,24 +256,22 @@ class StateRuleTest {
                 "emitting",
                 "check"
             })
-    void eitherDeclarationAnswersTheWarning(String step) throws Exception {
-        assertFails(
-                step,
-                "none",
-                "at StateRuleTest.java:\\d+ depends on the field Strokes.strokes.*Add .sequential.*perTask");
+    void stateInAFunctionSeesAllRecordsInTheirOrder(String step) throws Exception {
+        assertEquals(IDS, run(step, "none", "8k"));
         assertEquals(IDS, run(step, "sequential", "8k"));
         run(step, "perTask", "8k");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"mapper", "mapper object", "reducer"})
-    void theFieldsOfAMapperOrReducerBelongToItsTaskUnlessDeclared(String step) throws Exception {
-        assertTrue(Set.copyOf(run(step, "none", "8k")).size() < ROWS);
+    void theFieldsOfAMapperOrReducerAreCutOnlyIfDeclared(String step) throws Exception {
+        assertEquals(IDS, run(step, "none", "8k"));
+        assertTrue(Set.copyOf(run(step, "perTask", "8k")).size() < ROWS);
         assertEquals(IDS, run(step, "sequential", "8k"));
     }
 
     @Test
-    void anIdiomIsSequentialUnlessDeclared() throws Exception {
+    void aFunctionWithStateIsSequentialUnlessDeclared() throws Exception {
         assertEquals(List.of(0L, 1L, 2L), run("logged", "none", "8k"));
         assertTrue(run("logged", "perTask", "8k").size() > 3);
         assertEquals(Set.of(1L), Set.copyOf(run("heading", "none", "8k")));
@@ -288,7 +285,8 @@ class StateRuleTest {
 
     @ParameterizedTest
     @CsvSource({
-        "two inputs,none,changes too",
+        "two inputs,none,changes in another task.*--accept state-across-tasks",
+        "sum,none,Move the state into a map.*--accept state-across-tasks",
         "sum,sequential,Move the state into a map",
         "read,sequential,cannot apply to read.*StateRuleTest.java",
         "read,perTask,cannot apply to read",
@@ -301,16 +299,20 @@ class StateRuleTest {
 
     /** Kotlin wraps each of its lambdas in this way. */
     @Test
-    void aLambdaWithinALambdaIsToldFromOthersOfItsType() {
-        assertFails("wrapped", "none", "depends on a captured Set");
+    void aLambdaWithinALambdaIsToldFromOthersOfItsType() throws Exception {
+        assertTrue(notices("wrapped", "none", "8k").contains(" depends on a captured Set, so one task"));
     }
 
     @Test
     void noticesFailNoJob() throws Exception {
         assertTrue(notices("logged", "none", "8k").contains("one task takes all its input"));
         assertEquals("", notices("logged", "none", "1m"));
-        assertTrue(notices("first of each key", "none", "1m").contains("cannot tell whether a captured Map"));
-        assertTrue(notices("limit", "none", "1m").contains("may decide a call or a failure"));
+        assertTrue(notices("mapper", "none", "8k")
+                .matches("(?s).*CountingMapper.rows, so each task reads one whole file.*perTask.*"));
+        assertTrue(notices("reducer", "none", "8k")
+                .matches("(?s).*CountingReducer.groups, so it has one task.*reducers\\(n\\).*"));
+        assertTrue(notices("first of each key", "none", "8k").contains("may depend on a captured Map"));
+        assertTrue(notices("limit", "none", "8k").contains("one task takes all its input"));
         assertTrue(notices("unreadable", "none", "1m").contains("was not checked for state"));
         assertEquals("", notices("unreadable", "perTask", "1m"));
     }

@@ -264,13 +264,12 @@ class TaskBordersTest {
     }
 
     private void assertOverruled(String field, Function<Dataset<Long, String>, Dataset<?, ?>> steps) {
-        assertFixed(
-                "it changes the static field Statics." + field,
-                lines -> steps.apply(lines).stateless());
-        List<String> notices =
-                plan(1, slots(2), lines -> steps.apply(lines).stateless()).notices();
-        assertEquals(1, notices.size(), notices::toString);
-        assertTrue(notices.get(0).contains("declared stateless, but it changes the static field Statics." + field));
+        Planned planned = plan(150, slots(32), lines -> steps.apply(lines).stateless());
+        assertEquals(3, planned.tasks().get(0));
+        assertEquals(1, planned.notices().size(), planned::toString);
+        assertTrue(
+                planned.notices().get(0).matches(".*declared stateless, but it .* field Statics." + field + ".*"),
+                planned::toString);
     }
 
     @Test
@@ -287,8 +286,7 @@ class TaskBordersTest {
         assertOverruled(
                 "LISTS", lines -> lines.map(line -> Statics.LISTS.get(line).add(line)));
         assertOverruled("GRID", lines -> lines.map(line -> Statics.GRID[0][1]++));
-        assertOverruled(
-                "INSTANCE", lines -> lines.map(line -> Statics.instance().count()));
+        assertOverruled("calls", lines -> lines.map(line -> Statics.instance().count()));
         assertOverruled("YEAR", lines -> lines.map(Statics::afterUnseenCode));
         assertOverruled("YEAR", lines -> lines.map(KeepsStaticFormat.class));
         assertOverruled("TALLY", lines -> lines.map(TalliesInSetup.class));
@@ -312,10 +310,22 @@ class TaskBordersTest {
     }
 
     @Test
+    void aMapperWhoseStateDecidesItsRecordsReadsWholeFiles() {
+        for (Function<Dataset<Long, String>, Dataset<?, ?>> steps :
+                List.<Function<Dataset<Long, String>, Dataset<?, ?>>>of(
+                        lines -> lines.map(AfterHeader.class),
+                        lines -> lines.map(Inherits.class),
+                        lines -> lines.map(new AfterHeader(), String.class, Long.class))) {
+            Planned planned = plan(150, slots(32), steps);
+            assertEquals(List.of(1), planned.tasks());
+            assertEquals(
+                    List.of("it depends on the field AfterHeader.header, so each task reads one whole file"),
+                    planned.state());
+        }
+    }
+
+    @Test
     void codeThatCouldSeeATasksBordersGetsWholeSplits() {
-        assertFixed("AfterHeader.header may change", lines -> lines.map(AfterHeader.class));
-        assertFixed("AfterHeader.header may change", lines -> lines.map(Inherits.class));
-        assertFixed("AfterHeader.header", lines -> lines.map(new AfterHeader(), String.class, Long.class));
         assertFixed("WithSetup has a setup", lines -> lines.map(WithSetup.class));
         assertFixed("NumbersItself.MADE", lines -> lines.map(NumbersItself.class));
         assertFixed("SharesFormat.", lines -> lines.map(SharesFormat.class));
@@ -346,19 +356,39 @@ class TaskBordersTest {
                         .tasks());
         Planned withState = plan(30, small, lines -> lines.map(Words.class).reduce(WithCleanup.class));
         assertEquals(
-                new Planned(List.of(1, 1), List.of("WithCleanup has a cleanup"), List.of(), withState.report()),
+                new Planned(
+                        List.of(1, 1),
+                        List.of("it emits in cleanup, so it has one task"),
+                        List.of(),
+                        withState.report()),
                 withState);
     }
 
     @Test
-    void reducersWithStateThatFollowTheSlotsGetANotice() {
+    void aReducerWithStateHasOneTaskUnlessTheProgramSetsANumber() {
         Planned planned = plan(150, slots(32), lines -> lines.map(Words.class).reduce(WithCleanup.class));
-        assertEquals(List.of(3, 5), planned.tasks());
-        assertTrue(planned.notices().get(0).contains("choose one with .reducers(n)"), planned::toString);
+        assertEquals(List.of(3, 1), planned.tasks());
+        assertTrue(planned.notices().get(0).contains("choose a number with .reducers(n)"), planned::toString);
+        Planned chosen =
+                plan(150, slots(32), lines -> lines.map(Words.class).reducers(4).reduce(WithCleanup.class));
+        assertEquals(List.of(3, 4), chosen.tasks());
+        assertEquals(List.of(), chosen.notices());
+    }
+
+    static final class SumWithSetup extends Sum {
+        @Override
+        public void setup(TaskContext context) {}
+    }
+
+    @Test
+    void aReducerThatIsOnlySetUpHasTheTasksOfAStatelessOne() {
         assertEquals(
-                List.of(),
-                plan(150, slots(32), lines -> lines.map(Words.class).reducers(1).reduce(WithCleanup.class))
-                        .notices());
+                plan(1000, slots(32), lines -> lines.map(Words.class).reduce(Sum.class))
+                        .tasks()
+                        .get(1),
+                plan(1000, slots(32), lines -> lines.map(Words.class).reduce(SumWithSetup.class))
+                        .tasks()
+                        .get(1));
     }
 
     static final class Ranks implements Mapper<String, Long, String, Long> {
@@ -384,15 +414,14 @@ class TaskBordersTest {
     }
 
     @Test
-    void aStaticFieldThatMayChangeGetsANotice() {
+    void aStaticFormatGetsANoticeIfItsTasksMustTakeTurns() {
         List<String> notices =
-                plan(1, slots(2), lines -> lines.map(SharesFormat.class)).notices();
+                plan(150, slots(2), lines -> lines.map(SharesFormat.class)).notices();
         assertEquals(1, notices.size(), notices::toString);
-        assertTrue(notices.get(0).contains("uses the static field SharesFormat.YEAR. Tasks"), notices::toString);
+        assertTrue(notices.get(0).contains("static field SharesFormat.YEAR, so a process runs one"), notices::toString);
         assertEquals(
                 List.of(),
-                plan(1, slots(2), lines -> lines.map(SharesFormat.class).perTask())
-                        .notices());
+                plan(1, slots(2), lines -> lines.map(SharesFormat.class)).notices());
     }
 
     @Test

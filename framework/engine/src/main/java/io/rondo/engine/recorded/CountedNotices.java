@@ -9,9 +9,6 @@ import java.util.Set;
 
 /** The notices that tasks give through counters, so that they reach the submitter from any machine. None fails a job. */
 public final class CountedNotices {
-    /** The counter of the tasks that were asked for their input before their first record, and had no single answer. */
-    public static final String EARLY_INPUT = "rondo.early-input-tasks";
-
     /** With a finding's code, the counter of the tasks that have met it. */
     private static final String ACCEPTED = "rondo.accepted ";
 
@@ -41,10 +38,6 @@ public final class CountedNotices {
     /** The notices among the counters of a task or a job. */
     public static List<String> of(Map<String, Long> counters) {
         List<String> notices = new ArrayList<>();
-        if (counters.containsKey(EARLY_INPUT)) {
-            notices.add("context.input() was empty in setup, since the task reads several files or a source."
-                    + " Call it in map, where it names the input of each record.");
-        }
         for (IdleStep step : IdleStep.in(counters)) {
             notices.add(step.evidence() + " " + step.advice());
         }

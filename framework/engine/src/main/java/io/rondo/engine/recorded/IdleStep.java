@@ -46,7 +46,7 @@ public record IdleStep(String text, boolean undeclared, long millis) {
 
     public String advice() {
         return undeclared
-                ? "If the step keeps nothing from one record or group to the next, add .stateless() after it, and it will use them. Otherwise add .perTask()."
+                ? "If the step keeps nothing from one record or group to the next, add .stateless() after it, and it will use them. If each task may have its own state, add .perTask()."
                 : "To use them, give the job more tasks with rondo.split-size or .reducers(n).";
     }
 }

@@ -11,8 +11,8 @@ import java.util.concurrent.Callable;
 
 /**
  * Tests that a job gives the same rows however it is cut into tasks. A small input has one task of each kind, which hides
- * mistakes that show on a large one: a mapper that skips its header by a flag, a reducer that emits the best value from
- * {@code cleanup}, a combiner that averages, a declared step that is not thread-safe.
+ * mistakes that show on a large one: a mapper that emits a total from {@code cleanup}, a combiner that averages, a wrong
+ * {@code perTask()}, a declared step that is not thread-safe.
  *
  * <pre>{@code
  * TestJob job = TestJob.of(Warmest.class, readings, directory.resolve("out"));

@@ -103,7 +103,7 @@ class JobDriverTest {
     static final class HeaderByFlag implements Program {
         @Override
         public void define(Plan plan, Args args) {
-            plan.read(Text.lines(args.get(0))).map(ByFlag.class).write(Text.table(args.get(1)));
+            plan.read(Text.lines(args.get(0))).map(ByFlag.class).perTask().write(Text.table(args.get(1)));
         }
     }
 
@@ -139,7 +139,7 @@ class JobDriverTest {
     static final class BestOfEachTask extends OfSales {
         @Override
         Dataset<?, ?> steps(Dataset<String, Double> sales, Plan plan) {
-            return sales.reduce(Best.class);
+            return sales.reduce(Best.class).perTask();
         }
     }
 
@@ -270,7 +270,7 @@ class JobDriverTest {
 
         @Override
         Dataset<?, ?> steps(Dataset<String, Double> sales, Plan plan) {
-            return sales.reduce(Picky.class);
+            return sales.reduce(Picky.class).perTask();
         }
     }
 

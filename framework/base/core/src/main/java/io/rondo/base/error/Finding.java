@@ -15,6 +15,10 @@ public enum Finding {
     EMITTED_ELSEWHERE,
     /** All rows of an input, or all for a table, are rejects. */
     INPUT_ALL_BAD,
+    /** A result depends on state of which several tasks would each have a part. */
+    STATE_ACROSS_TASKS,
+    /** A step needs to know its records' files, which it would lose on their way into one task. */
+    FILES_LOST,
     /** The job's code reads a variable, a property or the like that its tasks will not have. */
     TASKS_LACK_VALUE,
     /** A {@code limit} takes the first records after a step that has thrown their order away. */

@@ -6,6 +6,7 @@ import io.rondo.api.Function1;
 import io.rondo.api.Input;
 import io.rondo.api.TaskContext;
 import io.rondo.api.io.RecordReader;
+import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.disk.Interrupts;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.executed.io.SideInputs;
@@ -41,7 +42,6 @@ public final class AttemptContext implements WorkerContext {
     /** What {@link #input} has answered before the first record. */
     private String inputInSetup = "";
 
-    private boolean askedEarly;
     private long inputOffset;
     private final Thread thread = Thread.currentThread();
 
@@ -246,11 +246,6 @@ public final class AttemptContext implements WorkerContext {
         inputInSetup = input == null ? "" : input;
     }
 
-    /** Whether {@link #input} was asked for when it had no answer. */
-    boolean wasAskedEarly() {
-        return askedEarly;
-    }
-
     void setPosition(String uri, long offset) {
         input = uri;
         inputOffset = offset;
@@ -262,7 +257,10 @@ public final class AttemptContext implements WorkerContext {
         if (IdleCores.isLentTo(thread)) {
             return inputInSetup;
         } else if (input == null) {
-            askedEarly = true;
+            input = "";
+            Warnings.give(
+                    "TaskContext.input() was empty before the first record, since the task reads several files or a source."
+                            + " Call it in map, where it names the input of each record.");
             return "";
         }
         return isAtRowOfFile() ? (String) attempt.position().cursor().place() : input;

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 
 /** The tables and other objects that the attempts of a job share in one process. Closed when the job is over. Thread-safe. */
 public final class SharedObjects implements Closeable {
@@ -18,6 +19,8 @@ public final class SharedObjects implements Closeable {
 
     private final BroadcastTables tables = new BroadcastTables();
     private final TaskStreams streams = TaskStreams.ofNewJob();
+
+    private final Semaphore turn = new Semaphore(1, true);
 
     /** By the names that a program gives, and by the classes of an integration. */
     private final Map<Object, Object> objects = new ConcurrentHashMap<>();
@@ -42,6 +45,11 @@ public final class SharedObjects implements Closeable {
 
     BroadcastTables tables() {
         return tables;
+    }
+
+    /** See {@link Turn}. */
+    Semaphore turn() {
+        return turn;
     }
 
     TaskStreams streams() {

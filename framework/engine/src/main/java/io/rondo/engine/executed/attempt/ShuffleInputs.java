@@ -24,13 +24,15 @@ final class ShuffleInputs implements AutoCloseable {
     private final AttemptState attempt;
     private final StageGraph graph;
     private final AttemptHost host;
+    private final Turn turn;
     private final List<Partition> opened = new ArrayList<>();
     /** The tasks of the stages that the attempt's stage reads. */
     private final int senders;
 
     private int fetched;
 
-    ShuffleInputs(TaskAttempt task, StageGraph graph, Stage stage, AttemptHost host) {
+    ShuffleInputs(TaskAttempt task, StageGraph graph, Stage stage, AttemptHost host, Turn turn) {
+        this.turn = turn;
         this.task = task;
         this.attempt = task.attempt();
         this.graph = graph;
@@ -42,10 +44,14 @@ final class ShuffleInputs implements AutoCloseable {
 
     /** The segments of the attempt's partition, in the order of their stages and tasks. Blocks until all are there. */
     List<SegmentSource> partition(Shuffle shuffle) throws IOException, InterruptedException {
+        boolean hadTurn = turn.giveUp(); // a sender may be waiting for it
         List<SegmentSource> sources = new ArrayList<>();
         for (Stage sender : graph.senders(shuffle)) {
             sources.addAll(fetch(sender, shuffle, task.index(), more -> reportFetched(fetched + more)));
             fetched += sender.tasks();
+        }
+        if (hadTurn) {
+            turn.take();
         }
         return sources;
     }

@@ -18,13 +18,13 @@ import io.rondo.engine.executed.shuffle.Partition;
 import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.executed.task.Driver;
 import io.rondo.engine.planned.io.RecordLimits;
+import io.rondo.engine.planned.job.StepsInTurns;
 import io.rondo.engine.planned.physical.PlanNode;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.recorded.CountedNotices;
 import io.rondo.engine.recorded.CountedWarnings;
-import io.rondo.engine.recorded.CounterLimits;
 import io.rondo.engine.recorded.FailedAt;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.Action;
@@ -68,6 +68,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
     private final Map<Integer, CheckedEmitter<Object, Object>> emitterOfOutput = new HashMap<>();
     private final Map<String, Long> countedBySteps = new HashMap<>();
     private final TaskStreams streams;
+    private final Turn turn;
     private TaskInput input;
     private Driver driver;
     private IdleTime idle;
@@ -88,7 +89,12 @@ public final class TaskAttempt implements TaskHost, Closeable {
         this.graph = task.graph();
         this.stage = task.stage();
         this.head = graph.head(stage, task.index());
-        this.shuffles = new ShuffleInputs(this, graph, stage, host);
+        this.turn = new Turn(
+                StepsInTurns.occurFrom(head.id(), graph.physical(), job.settings())
+                        ? job.shared().turn()
+                        : null,
+                attempt);
+        this.shuffles = new ShuffleInputs(this, graph, stage, host, turn);
         this.batchHost = new AttemptBatches(attempt, job, host, shuffles);
         this.context = new AttemptContext(attempt, task, job, host);
         this.limit = RecordLimits.use(job.settings());
@@ -107,6 +113,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
         attempt.dropForeignInterrupt();
         input = openInput();
         host.awaitTurn();
+        turn.take();
         boolean sorts = stage.sends().stream().anyMatch(Shuffle::presorted);
         mapOutput = new MapOutputBuilder(plan(), stage.sends(), settings(sorts), host.outputMemory());
         try (MapOutputBuilder output = mapOutput;
@@ -166,9 +173,6 @@ public final class TaskAttempt implements TaskHost, Closeable {
         UserCode.call(attempt::checkThreads, job.shared()::flush);
         streams.releaseAll();
         warnings.check(CountedWarnings.of(counters));
-        if (context.wasAskedEarly() && CounterLimits.roomOfEngine(counters.keySet()) > 0) {
-            counters.put(CountedNotices.EARLY_INPUT, 1L);
-        }
         CountedNotices.of(counters).forEach(Warnings::notice);
         idle.count(counters);
         CountedWarnings.count(warnings.given(), counters);
@@ -416,7 +420,8 @@ public final class TaskAttempt implements TaskHost, Closeable {
 
     @Override
     public void close() throws IOException {
-        try (streams;
+        try (turn;
+                streams;
                 connectors;
                 limit;
                 warnings) {

@@ -34,6 +34,8 @@ public final class Effects {
         COMPARE_REFERENCES,
         /** Ask where in which file a record stood. */
         ASK_FOR_INPUT,
+        /** Do so in code that was read. */
+        SEEN_TO_ASK_FOR_INPUT,
         /** Ask for an object of {@code TaskContext.shared}. */
         USE_SHARED_OBJECT,
         /** Change such an object in a way that is seen not to be thread-safe. */
@@ -45,7 +47,6 @@ public final class Effects {
     private final Set<Constant> constantsPassed = new LinkedHashSet<>();
     private final List<Object> functions = new ArrayList<>();
     private final Set<Class<?>> mappersAndReducers = new LinkedHashSet<>();
-    private final Set<Field> staticFieldsThatMayChange = new LinkedHashSet<>();
     private final Set<Field> staticFieldsSeenToChange = new LinkedHashSet<>();
     private String shared;
     private String useOfTask;
@@ -79,7 +80,6 @@ public final class Effects {
         copy.constantsPassed.addAll(constantsPassed);
         copy.functions.addAll(functions);
         copy.mappersAndReducers.addAll(mappersAndReducers);
-        copy.staticFieldsThatMayChange.addAll(staticFieldsThatMayChange);
         copy.shared = shared;
         copy.useOfTask = useOfTask;
         copy.possible.addAll(possible);
@@ -142,15 +142,6 @@ public final class Effects {
 
     void callsMapperOrReducer(Class<?> type) {
         mappersAndReducers.add(type);
-    }
-
-    /** The static fields outside the JDK that the functions assign, or whose objects they may change. */
-    public Set<Field> staticFieldsThatMayChange() {
-        return Collections.unmodifiableSet(staticFieldsThatMayChange);
-    }
-
-    void mayChange(Field staticField) {
-        staticFieldsThatMayChange.add(staticField);
     }
 
     /**

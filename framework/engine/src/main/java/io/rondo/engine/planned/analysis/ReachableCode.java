@@ -441,6 +441,7 @@ final class ReachableCode {
     private void callOfContext(String method) {
         if (method.startsWith("input")) {
             effects.add(Effect.ASK_FOR_INPUT);
+            effects.add(Effect.SEEN_TO_ASK_FOR_INPUT);
         } else if (method.equals("shared")) {
             effects.add(Effect.USE_SHARED_OBJECT);
         } else if (!FOR_STATELESS_STEPS.contains(method)) {
@@ -536,25 +537,8 @@ final class ReachableCode {
             effects.shares("the static field " + Members.nameOf(field));
             effects.holds(field.getType());
             addWhatIsInitialised(field.getDeclaringClass());
-            if (named != System.class && !onlyReads(method, access, field)) {
-                effects.mayChange(field);
-            }
             staticChanges.add(method, access, field);
         }
-    }
-
-    /** Whether the instruction gets a constant, or an object of which the method only asks for elements or the size. */
-    private static boolean onlyReads(Callee method, FieldInsnNode access, Field field) {
-        return access.getOpcode() == Opcodes.GETSTATIC
-                && (KnownClasses.isConstant(field.getType())
-                        || new ValueUses(method, true).of(access).stream().allMatch(ReachableCode::onlyReads));
-    }
-
-    private static boolean onlyReads(ValueUses.Use use) {
-        int opcode = use.instruction().getOpcode();
-        return use.instruction() instanceof MethodInsnNode call
-                ? use.operand() == 0 && KnownClasses.onlyReads(call)
-                : opcode == Opcodes.ARRAYLENGTH || (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD);
     }
 
     /** Whether a static final field holds what {@code Map.of} or one of its kin has made of constants. */

@@ -37,23 +37,6 @@ final class ValueChanges {
 
     /** The JDK's calls, as {@code owner.name}. Most programs never need these patterns compiled. */
     private static final class Calls {
-        /** These change their receiver. */
-        static final Pattern CHANGING = Pattern.compile(
-                "java/util/(?!Optional|Locale|UUID|function/|stream/|logging/|regex/Pattern)[\\w/$]+\\.((add|put|remove|retain"
-                        + "|set|replace|compute|offer|poll)\\w*|clear|merge|sort|push|pop|load|flip|take|\\w+And[A-Z]\\w*"
-                        + "|increment|decrement|accumulate|reset|lazySet)"
-                        + "|java/util/(\\w*Random|StringTokenizer)\\.next\\w*"
-                        + "|java/util/(\\w*Calendar|Scanner|Formatter|regex/Matcher|zip/(CRC|Adler|\\w+flater)\\w*)\\.\\w+"
-                        + "|java/text/\\w+\\.(format|(parse|set|apply)\\w*)"
-                        + "|java/lang/StringBu\\w+\\.((append|delete|set)\\w*|insert|replace|reverse)"
-                        + "|java/nio/\\w*Buffer\\.(put\\w*|clear|flip|rewind|compact)"
-                        + "|java/io/\\w+\\.(write|append|read|print)\\w*"
-                        + "|(java/security/MessageDigest|javax/crypto/(Mac|Cipher))\\.(update|digest|reset|init|doFinal)");
-
-        /** These are static, and change their first argument. */
-        static final Pattern CHANGING_ARGUMENT = Pattern.compile(
-                "java/util/(Collections|Arrays)\\.(addAll|setAll|replaceAll|sort|fill|shuffle|reverse|rotate|swap|parallel\\w+)");
-
         /** These return a part or a view of their receiver. */
         static final Pattern OPENING = Pattern.compile(
                 "(java/util/(?!function/|stream/)[\\w/$]+|java/lang/Iterable)"
@@ -167,10 +150,9 @@ final class ValueChanges {
             named = own.has(named) ? named.getSuperclass() : null;
         }
         String name = named == null ? "" : named.getName().replace('.', '/') + "." + call.name;
-        Pattern changing = call.getOpcode() == Opcodes.INVOKESTATIC ? Calls.CHANGING_ARGUMENT : Calls.CHANGING;
         if (name.equals("java/lang/System.arraycopy")
                 ? operand != 2
-                : operand != 0 || !changing.matcher(name).matches()) {
+                : operand != 0 || !KnownClasses.changesFirstOperand(name, call.getOpcode() == Opcodes.INVOKESTATIC)) {
             return Change.NONE;
         }
         return concurrent || name.startsWith(CONCURRENT_PACKAGE) ? Change.CONCURRENT : Change.PLAIN;
@@ -190,12 +172,15 @@ final class ValueChanges {
         return isConcurrent;
     }
 
-    /** The class whose constructor or factory has left the value for a store; empty if it came from elsewhere. */
+    /** The class whose constructor or factory has left the value for a store; empty if it came from elsewhere. A synchronized view counts as concurrent. */
     private static String makerBefore(AbstractInsnNode store) {
         AbstractInsnNode before = store.getPrevious();
         while (before.getOpcode() < 0 || before.getOpcode() == Opcodes.CHECKCAST) {
             before = before.getPrevious();
         }
-        return before instanceof MethodInsnNode call ? call.owner : "";
+        if (before instanceof MethodInsnNode call) {
+            return call.name.startsWith("synchronized") ? CONCURRENT_PACKAGE : call.owner;
+        }
+        return "";
     }
 }

@@ -56,8 +56,8 @@ record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
                 List<InputSplit> one = merge(read.input(), splits, 1);
                 if (splits.get(0).ofSource().isEmpty() && one.get(0).slices().size() <= InputSplitter.MAX_SLICES) {
                     byInput.set(read.input(), one);
-                } else {
-                    found.warnOfLostPlaces();
+                } else if (found.needsFiles()) {
+                    found.refuseLostFiles();
                 }
             }
         }

@@ -30,7 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
+import java.util.function.IntFunction;
 
 /**
  * Cuts a plan's inputs into splits, one for each map task. Files are cut at their blocks, and larger blocks at the
@@ -50,6 +50,20 @@ final class InputSplitter {
     /** The bytes that a split takes at least, as objects and in the job's file. */
     private static final int HEAP_PER_SPLIT = 400;
 
+    /** How the files of an input become splits, from the freest way to the strictest. */
+    enum Cut {
+        /** Splits get smaller if slots would idle. */
+        FITTED,
+        /** They have the split size. */
+        FIXED,
+        /** They also have the files in their order, wherever these lie. */
+        IN_ORDER,
+        /** None has slices of two files. */
+        ONE_FILE,
+        /** Each is one whole file. */
+        WHOLE_FILES
+    }
+
     private final Function<String, Storage> storages;
     private final long splitBytes;
     private final int slots;
@@ -68,8 +82,7 @@ final class InputSplitter {
         this.settings = settings;
     }
 
-    /** @param isFixed whether an input's splits keep their size, whatever the slots are */
-    List<InputSplit> split(JobPlan plan, Workload.Inputs inputs, IntPredicate isFixed) {
+    List<InputSplit> split(JobPlan plan, Workload.Inputs inputs, IntFunction<Cut> cuts) {
         List<InputSplit> splits = new ArrayList<>();
         for (int input = 0; input < plan.inputs().size(); input++) {
             InputPlan<?, ?> description = plan.inputs().get(input);
@@ -78,10 +91,19 @@ final class InputSplitter {
                         input, description.source().get(), inputs.newSplits().get(input)));
             } else {
                 Input<?, ?> files = description.files().orElseThrow();
-                boolean uncut =
-                        description.tapped().filter(TappedInput::setsFilesAside).isPresent();
+                Cut cut = cuts.apply(input);
+                boolean uncut = cut == Cut.WHOLE_FILES
+                        || description
+                                .tapped()
+                                .filter(TappedInput::setsFilesAside)
+                                .isPresent();
                 splits.addAll(fromFiles(
-                        input, files, inputs.files().get(input), uncut, plan.numbers(input), isFixed.test(input)));
+                        input,
+                        files,
+                        inputs.files().get(input),
+                        uncut,
+                        plan.numbers(input) || cut.compareTo(Cut.IN_ORDER) >= 0,
+                        cut));
             }
         }
         requireTaskLimit(splits.size());
@@ -123,7 +145,7 @@ final class InputSplitter {
      * @param inOrder whether the splits must have the files in their order, wherever these lie
      */
     private List<InputSplit> fromFiles(
-            int input, Input<?, ?> description, List<Found> files, boolean uncut, boolean inOrder, boolean fixed) {
+            int input, Input<?, ?> description, List<Found> files, boolean uncut, boolean inOrder, Cut cut) {
         Packer packer = new Packer(
                 input,
                 inOrder,
@@ -131,11 +153,14 @@ final class InputSplitter {
                         files.stream().mapToLong(found -> found.file().length()).sum(),
                         description.format(),
                         splitBytes,
-                        fixed ? 1 : slots));
+                        cut == Cut.FITTED ? slots : 1));
         Optional<String> compression = WholeFiles.namedCompression(description, settings);
         try {
             for (Found found : files) {
                 add(packer, found, description.format(), compression, uncut);
+                if (cut.compareTo(Cut.ONE_FILE) >= 0) {
+                    packer.closeAll();
+                }
             }
         } catch (IOException e) {
             throw InputFiles.unreadable(description.name(), e);
@@ -284,6 +309,11 @@ final class InputSplitter {
                 open.add(near);
             }
             near.add(slice, bytes);
+        }
+
+        /** Lets the next slice begin a split. */
+        void closeAll() {
+            open.clear();
         }
 
         /** Without any file there is one empty split, so that the job still writes an output. */

@@ -91,7 +91,7 @@ public final class JobPlanner {
 
         StatefulSteps stateful = new StatefulSteps(plan);
         InputSplitter splitter = splitter(request);
-        List<InputSplit> splits = splitter.split(plan, work.inputs(), stateful::fixesSplitsOf);
+        List<InputSplit> splits = splitter.split(plan, work.inputs(), stateful::cutOf);
 
         PlanEffects effects = stateful.effects();
         TaskCode code = new TaskCode(request.program().program(), effects);
@@ -106,12 +106,10 @@ public final class JobPlanner {
         plan.inputs().forEach(input -> byInput.add(new ArrayList<>()));
         splits.forEach(split -> byInput.get(split.input()).add(split));
         List<List<InputSplit>> ofTasks = byInput;
-        List<ObjectStep> objectSteps = ObjectSteps.of(plan, effects);
+        List<ObjectStep> objectSteps = ObjectSteps.of(stateful.rule());
         FewerTasks.readAlone(plan, objectSteps, byInput);
         JobSizes sizes = sizes(stateful, byInput, objectSteps, request);
-        ObjectStep.noteLargeInputs(plan, sizes, request.splitBytes());
         stateful.noteOverruledDeclarations();
-        stateful.noteReducersThatFollowSlots(byInput, request.reducers(), sizes);
         if (paths.local() && ReducerCount.bytes(splits) >= bytes(SettingKey.BATCH_THRESHOLD, request)) {
             FewerTasks fewer = new FewerTasks(plan, new Layouts(plan, objectSteps), request.reducers());
             ofTasks = fewer.splits(byInput, stateful::fixesSplitsOf);
@@ -124,6 +122,8 @@ public final class JobPlanner {
         ofTasks = new MoreTasks(graph, stateful, objectSteps).splits(ofTasks, slots, splitter::isPlain);
         List<Integer> tasks = ofTasks.stream().map(List::size).toList();
         graph = Pipelines.addTo(tasks.equals(sizes.splits()) ? graph : cut(plan, sizes.withSplits(tasks)), stateful);
+        OwnFiles.require(stateful.rule(), graph, ofTasks);
+        new StateCosts(stateful.rule(), graph, sizes, ofTasks, request.splitBytes()).note();
 
         PlannedJob job = new PlannedJob(
                 graph,
@@ -213,6 +213,7 @@ public final class JobPlanner {
         if (!unspeculated.isEmpty() && !Boolean.parseBoolean(given.get(SettingKey.SPECULATION.key()))) {
             settings.put(JobPlan.UNSPECULATED, unspeculated);
         }
+        StepsInTurns.addTo(settings, plan, stateful.rule());
         settings.putAll(plan.fixed());
         if (!plan.speculation() || !PathConnector.allOf(plan).allMatch(PathConnector::allowsSpeculation)) {
             settings.put(SettingKey.SPECULATION.key(), "false");

@@ -71,7 +71,7 @@ public record JobRequest(
 
     /** The same request for other slots and memory than this machine's. */
     public JobRequest on(int slots, long taskMemory) {
-        return with(new ReducerCount(reducers.given(), slots, taskMemory, reducers.submitterSlots()));
+        return with(new ReducerCount(reducers.given(), slots, taskMemory));
     }
 
     public JobRequest with(ReducerCount count) {

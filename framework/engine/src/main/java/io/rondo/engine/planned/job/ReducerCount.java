@@ -12,11 +12,10 @@ import java.util.List;
  * @param given the number if the submitter sets one, else 0
  * @param slots tasks that run at once, as far as the submitter knows
  * @param taskMemory the bytes that each of them has for tables, sorts and buffers; 0 if that is not known
- * @param submitterSlots the slots of the submitter's machine or Spark application, which count for steps with state
  */
-public record ReducerCount(int given, int slots, long taskMemory, int submitterSlots) {
+public record ReducerCount(int given, int slots, long taskMemory) {
     /** For less input than this, a second reduce costs more than it saves. */
-    private static final long MIN_BYTES = 32 << 20;
+    static final long MIN_BYTES = 32 << 20;
 
     /** A reduce with more input than this would take too long to repeat. */
     private static final long MAX_BYTES = 640 << 20;
@@ -38,10 +37,6 @@ public record ReducerCount(int given, int slots, long taskMemory, int submitterS
     /** A worker hardly runs more tasks at once than can have this much memory each. */
     private static final long MIN_TASK_MEMORY = 24 << 20;
 
-    public ReducerCount(int given, int slots, long taskMemory) {
-        this(given, slots, taskMemory, slots);
-    }
-
     public ReducerCount(int given, int slots) {
         this(given, slots, 0);
     }
@@ -61,7 +56,7 @@ public record ReducerCount(int given, int slots, long taskMemory, int submitterS
     }
 
     /**
-     * The number for a shuffle that only stateless steps follow.
+     * The number for a shuffle.
      *
      * @param bytes of the inputs that lead to it
      * @param work the same as {@link InputWork} counts it
@@ -74,16 +69,6 @@ public record ReducerCount(int given, int slots, long taskMemory, int submitterS
                 ? pieces(toFit, slots) * slots
                 : Math.max(toFit, Math.min(slots, pieces(work, MIN_BYTES)));
         return given > 0 ? given : (int) Math.max(forBytes(bytes), wanted);
-    }
-
-    /** The number for a shuffle that leads to a step with state. Programs rely on this rule, so it must not change. */
-    int orForState(long bytes) {
-        return given > 0 ? given : new ReducerCount(0, submitterSlots).forBytes(bytes);
-    }
-
-    /** Whether {@link #orForState} gives another number on a machine with other slots. */
-    boolean followsSlots(long bytes) {
-        return given == 0 && bytes > MIN_BYTES;
     }
 
     private long sortMemory() {

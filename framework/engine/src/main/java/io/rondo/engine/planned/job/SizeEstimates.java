@@ -83,11 +83,12 @@ public final class SizeEstimates {
                     && !(step.action() instanceof Action.Broadcast)
                     && !layouts.isUnsorted(step);
             long sorted = sorts ? (long) (sent(step, estimates) * work / Math.max(1, bytes)) : 0;
-            boolean small = FewerTasks.sortsSmallResult(plan, step, (long) estimates.get(step.id()).bytes);
-            int usual = stateful.fixesTasksOf(step)
-                    ? reducers.orForState(small ? 0 : bytes)
+            boolean small = bytes <= ReducerCount.MIN_BYTES
+                    || FewerTasks.sortsSmallResult(plan, step, (long) estimates.get(step.id()).bytes);
+            int usual = small && stateful.fixesTasksOf(step)
+                    ? reducers.orFor(0, 0, 0)
                     : reducers.orFor(bytes, work, sorted);
-            int partitions = alone ? 1 : usual;
+            int partitions = alone || stateful.hasOneReducer(step) ? 1 : usual;
             int chosen = sorts && !alone ? step.action().formatOf(0).partitions() : 0;
             if (reducers.areTooFewToSort(chosen > 0 ? chosen : partitions, sorted)) {
                 presorted.add(step.id());

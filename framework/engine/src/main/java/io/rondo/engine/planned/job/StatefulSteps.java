@@ -1,36 +1,35 @@
 package io.rondo.engine.planned.job;
 
-import io.rondo.api.Emitter;
-import io.rondo.api.Mapper;
 import io.rondo.api.Partitioner;
-import io.rondo.api.Reducer;
-import io.rondo.api.TaskContext;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.planned.analysis.Effects;
 import io.rondo.engine.planned.analysis.Effects.Effect;
 import io.rondo.engine.planned.analysis.PlanEffects;
-import io.rondo.engine.planned.analysis.code.KnownClasses;
+import io.rondo.engine.planned.analysis.TaskState;
 import io.rondo.engine.planned.analysis.code.Members;
-import io.rondo.engine.planned.stage.JobSizes;
-import io.rondo.engine.planned.stage.ObjectStep;
-import io.rondo.engine.recorded.InputSplit;
+import io.rondo.engine.planned.job.InputSplitter.Cut;
+import io.rondo.engine.planned.stage.StateRule;
+import io.rondo.engine.planned.stage.StateRule.Limit;
+import io.rondo.engine.planned.stage.StateRule.Need;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.OutputPlan;
 import io.rondo.engine.recorded.graph.StateScope;
 import io.rondo.engine.recorded.graph.Step;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 
 /**
  * Finds the steps that could see where a task begins and ends, such as a mapper that skips its first line. Their tasks
- * are <em>fixed</em>: splits have the full split size, and reducers follow {@link ReducerCount#orForState}. Only the
- * tasks of the other steps are fitted to the machine.
+ * are <em>fixed</em>: splits have the full split size, and little data gets one reducer. Only the tasks of the other
+ * steps are fitted to the machine. The {@link StateRule} says what more a step needs whose results do depend on state.
  *
  * <p>A step is stateless if its author declares so and it is not seen to change a static field. It is also stateless if
  * {@link PlanEffects#withCallbacks} is certain of it and its class has no field that may change, no {@code setup} and no
@@ -50,13 +49,17 @@ public final class StatefulSteps {
 
     private final JobPlan plan;
     private final PlanEffects effects;
+    private final StateRule rule;
     private final List<Statefulness> statefulness = new ArrayList<>();
     private final BitSet fixedSteps = new BitSet();
     private final BitSet fixedInputs = new BitSet();
+    private final BitSet singleReducers = new BitSet();
+    private final Map<Integer, Cut> cuts = new HashMap<>();
 
     public StatefulSteps(JobPlan plan) {
         this.plan = plan;
         this.effects = new PlanEffects(plan);
+        this.rule = new StateRule(plan, effects);
         List<Step> needed = plan.neededSteps();
         boolean sharedStateChanges = needed.stream()
                 .anyMatch(step -> effects.of(step).changesSharedState()
@@ -65,7 +68,8 @@ public final class StatefulSteps {
             Optional<String> state = stateOf(step, sharedStateChanges);
             if (state.isPresent()) {
                 boolean declarable = step.state() == StateScope.UNDECLARED
-                        && seenToChange(step).isEmpty();
+                        && seenToChange(step).isEmpty()
+                        && !rule.needs(step, Need.TURNS);
                 statefulness.add(new Statefulness(step, false, state.get(), declarable));
                 fixedSteps.or(plan.leadingTo(step.id()));
             } else if (step.state() == StateScope.STATELESS) {
@@ -79,6 +83,25 @@ public final class StatefulSteps {
                 fixedInputs.set(read.input());
             }
         }
+        rule.limits().forEach(this::meet);
+    }
+
+    private void meet(Limit limit) {
+        for (Step head : rule.headsOf(limit.step())) {
+            if (limit.need() == Need.ONE_REDUCER) {
+                singleReducers.set(head.id());
+            } else if (head.action() instanceof Action.Read read && limit.need() != Need.TURNS) {
+                Cut cut = limit.need() == Need.ONE_TASK
+                        ? Cut.IN_ORDER
+                        : limit.need() == Need.ONE_FILE ? Cut.ONE_FILE : Cut.WHOLE_FILES;
+                cuts.merge(read.input(), cut, BinaryOperator.maxBy(Comparator.naturalOrder()));
+                fixedInputs.set(read.input());
+            }
+        }
+    }
+
+    StateRule rule() {
+        return rule;
     }
 
     JobPlan plan() {
@@ -102,12 +125,26 @@ public final class StatefulSteps {
         return fixedInputs.get(input);
     }
 
+    boolean hasOneReducer(Step shuffle) {
+        return singleReducers.get(shuffle.id());
+    }
+
+    Cut cutOf(int input) {
+        return cuts.getOrDefault(input, fixesSplitsOf(input) ? Cut.FIXED : Cut.FITTED);
+    }
+
     /** @param sharedStateChanges whether any step of the plan may change something that steps share */
     private Optional<String> stateOf(Step step, boolean sharedStateChanges) {
+        if (step.state() == StateScope.SEQUENTIAL || step.state() == StateScope.PER_TASK) {
+            return Optional.of("it is declared " + step.state().method());
+        }
+        for (Limit limit : rule.limits()) {
+            if (limit.step().id() == step.id() && limit.need() != Need.ONE_FILE) {
+                return Optional.of("it " + limit.cause() + ", so " + StateCosts.consequenceOf(limit.need()));
+            }
+        }
         if (step.state() == StateScope.STATELESS) {
             return seenToChange(step).map(what -> "it changes " + what);
-        } else if (step.state() != StateScope.UNDECLARED) {
-            return Optional.of("it is declared " + step.state().method());
         }
         Effects own = effects.withCallbacks(step);
         Optional<String> changed = seenToChange(step);
@@ -125,7 +162,7 @@ public final class StatefulSteps {
         for (Class<?> type : own.mappersAndReducers()) {
             // Effects has seen the fields of an instance that the program has made.
             boolean isGiven = own.functions().stream().anyMatch(type::isInstance);
-            Optional<String> state = stateIn(type, !isGiven);
+            Optional<String> state = TaskState.in(type, !isGiven);
             if (state.isPresent()) {
                 return state;
             }
@@ -157,41 +194,6 @@ public final class StatefulSteps {
                 : Optional.of("the static field" + (names.size() > 1 ? "s " : " ") + String.join(", ", names));
     }
 
-    /** What the class of a mapper or reducer shows of state. */
-    private static Optional<String> stateIn(Class<?> type, boolean withFields) {
-        try {
-            if (overrides(type, "cleanup", Emitter.class)) {
-                return Optional.of(nameOf(type) + " has a cleanup");
-            } else if (overrides(type, "setup", TaskContext.class)) {
-                return Optional.of(nameOf(type) + " has a setup");
-            }
-            for (Class<?> owner = type; withFields && owner != null; owner = owner.getSuperclass()) {
-                for (Field field : owner.getDeclaredFields()) {
-                    if (!Modifier.isStatic(field.getModifiers()) && !isConstant(field)) {
-                        return Optional.of("the field " + Members.nameOf(field) + " may change");
-                    }
-                }
-            }
-            return Optional.empty();
-        } catch (NoSuchMethodException | RuntimeException | LinkageError onlyInTasks) {
-            return Optional.of("Rondo cannot read the class " + type.getName());
-        }
-    }
-
-    private static boolean overrides(Class<?> type, String method, Class<?> parameter) throws NoSuchMethodException {
-        Class<?> declaring = type.getMethod(method, parameter).getDeclaringClass();
-        return declaring != Mapper.class && declaring != Reducer.class;
-    }
-
-    private static boolean isConstant(Field field) {
-        return Modifier.isFinal(field.getModifiers())
-                && (KnownClasses.isConstant(field.getType()) || KnownClasses.isLibraryLogger(field.getType()));
-    }
-
-    private static String nameOf(Class<?> type) {
-        return type.isAnonymousClass() ? type.getName() : type.getSimpleName();
-    }
-
     /** The format or sink that a step opens. A source cuts its own splits, whatever the machine is. */
     private Optional<Object> readerOrWriterOf(Step step) {
         if (step.action() instanceof Action.Read read) {
@@ -209,45 +211,8 @@ public final class StatefulSteps {
                 .filter(verdict -> !verdict.stateless() && verdict.step().state() == StateScope.STATELESS)
                 .map(
                         verdict -> verdict.step().shown() + " is declared stateless, but " + verdict.reason()
-                                + ". So it runs as a step with state, on one thread of each task. Its results can still be wrong, since tasks run side by side in one process."
-                                + " Keep what changes in a field of a Mapper or Reducer, and use TaskContext.shared only for what is read.")
+                                + ". Keep what changes in a field of a Mapper or Reducer, and use TaskContext.shared only for what is read.")
                 .distinct()
                 .forEach(Warnings::notice);
-    }
-
-    /** Gives a notice for each mapper or reducer with state whose tasks would be more or fewer on another machine. */
-    void noteReducersThatFollowSlots(List<List<InputSplit>> splits, ReducerCount reducers, JobSizes sizes) {
-        for (Statefulness verdict : statefulness) {
-            Step step = verdict.step();
-            if (verdict.stateless()
-                    || step.state() != StateScope.UNDECLARED
-                    || effects.of(step).mappersAndReducers().isEmpty()) {
-                continue;
-            }
-            Step head = step;
-            while (!head.action().movesRecords() && !head.inputs().isEmpty()) {
-                head = plan.input(head, 0);
-            }
-            if (head.action() instanceof Action.Gather gather
-                    && gather.format().partitions() == 0
-                    && !ObjectStep.isAlone(head.id(), sizes.objectSteps())
-                    && !FewerTasks.sortsSmallResult(
-                            plan, head, sizes.steps().get(head.id()).bytes())
-                    && reducers.followsSlots(bytesLeadingTo(head, splits))) {
-                Warnings.notice(step.shown() + " may keep state, since " + verdict.reason()
-                        + ", and the number of its tasks follows this machine's processors. If its result depends on that number, choose one with .reducers(n). Otherwise add .perTask() after the step"
-                        + (verdict.declarable() ? ", or .stateless() if it keeps nothing." : "."));
-            }
-        }
-    }
-
-    private long bytesLeadingTo(Step step, List<List<InputSplit>> splits) {
-        long bytes = 0;
-        for (int id : plan.leadingTo(step.id()).stream().toArray()) {
-            if (plan.steps().get(id).action() instanceof Action.Read read) {
-                bytes += ReducerCount.bytes(splits.get(read.input()));
-            }
-        }
-        return bytes;
     }
 }

@@ -10,7 +10,6 @@ import io.rondo.engine.recorded.graph.Step;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -34,28 +33,25 @@ import java.util.function.Predicate;
 public final class ObjectSteps {
     private final JobPlan plan;
     private final PlanEffects effects;
+    private final StateRule rule;
     private final Map<Integer, ObjectStep> found = new TreeMap<>();
 
-    private ObjectSteps(JobPlan plan, PlanEffects effects) {
-        this.plan = plan;
-        this.effects = effects;
+    private ObjectSteps(StateRule rule) {
+        this.plan = rule.plan();
+        this.effects = rule.effects();
+        this.rule = rule;
     }
 
     /** In the order of their ids. */
-    public static List<ObjectStep> of(JobPlan plan, PlanEffects effects) {
-        ObjectSteps steps = new ObjectSteps(plan, effects);
+    public static List<ObjectStep> of(StateRule rule) {
+        ObjectSteps steps = new ObjectSteps(rule);
+        JobPlan plan = rule.plan();
         List<Step> needed = plan.neededSteps();
         needed.forEach(steps::examine);
         // Last, since the shuffle into one task must come before all that a later step ties to the counting one.
-        StateRule rule = new StateRule(
-                plan,
-                effects,
-                needed,
-                (first, last) -> steps.sameTask(last, step -> true).get(first.id()));
-        for (Step step : needed) {
-            Optional<String> cause = rule.apply(step);
-            if (cause.isPresent()) {
-                steps.isolate(step, cause.get());
+        for (StateRule.Limit limit : rule.limits()) {
+            if (limit.need() == StateRule.Need.ONE_TASK) {
+                steps.isolate(limit.step(), limit.step().shown() + " " + limit.cause());
             }
         }
         needed.forEach(steps::keepPlaces);
@@ -100,8 +96,8 @@ public final class ObjectSteps {
                 && !(step.action() instanceof Action.Gather gather && !gather.reduces());
     }
 
-    /** The state of a mapper or reducer belongs to its task, as in Hadoop, and so does that in a partition of the user's. */
-    static boolean mayCount(Step step) {
+    /** Whether a step calls a function for one record or group after the other, in partitions that the engine chooses. */
+    private static boolean callsFunction(Step step) {
         if (step.action() instanceof Action.Gather gather) {
             return gather.reduces()
                     && gather.code() != Action.Code.USER
@@ -117,7 +113,7 @@ public final class ObjectSteps {
     /** Marks the ways to a step from those earlier ones of its task that pass the test. */
     private void tie(Step last, Predicate<Step> first, String cause) {
         BitSet tied = new BitSet();
-        for (int id : sameTask(last, step -> true).stream().toArray()) {
+        for (int id : sameTask(plan, last, step -> true).stream().toArray()) {
             Step step = plan.steps().get(id);
             if (handedOn(step).stream().anyMatch(tied::get) || (step.id() != last.id() && first.test(step))) {
                 tied.set(id);
@@ -128,13 +124,17 @@ public final class ObjectSteps {
 
     private void isolate(Step last, String cause) {
         takeObjects(last.id(), cause);
-        for (int id :
-                sameTask(last, step -> found.containsKey(step.id())).stream().toArray()) {
+        for (int id : sameTask(plan, last, step -> found.containsKey(step.id())).stream()
+                .toArray()) {
             Step step = plan.steps().get(id);
-            if (id == last.id() || mayCount(step) || step.isUsersMapper()) {
+            if (id == last.id() || callsFunction(step) || (step.isUsersMapper() && !needsOwnFiles(step))) {
                 intoOneTask(step, cause);
             }
         }
+    }
+
+    private boolean needsOwnFiles(Step mapper) {
+        return rule.needs(mapper, StateRule.Need.WHOLE_FILES) || rule.needs(mapper, StateRule.Need.ONE_FILE);
     }
 
     /** The results of an aggregate are made in the tasks of its shuffle, which gets one partition. */
@@ -157,7 +157,7 @@ public final class ObjectSteps {
                         && effects.of(asking).may(Effect.ASK_FOR_INPUT))) {
             return;
         }
-        List<Step> task = sameTask(asking, step -> true).stream()
+        List<Step> task = sameTask(plan, asking, step -> true).stream()
                 .mapToObj(plan.steps()::get)
                 .toList();
         ObjectStep counting = task.stream()
@@ -165,15 +165,24 @@ public final class ObjectSteps {
                 .filter(step -> step != null && step.alone())
                 .findFirst()
                 .orElse(null);
-        if (counting != null && task.stream().anyMatch(step -> step.action() instanceof Action.Union)) {
-            counting.warnOfLostPlaces();
-        } else if (counting != null && task.get(0).action() instanceof Action.Read) {
-            found.put(task.get(0).id(), new ObjectStep(task.get(0).id(), true, counting.cause()));
+        if (counting == null) {
+            return;
+        }
+        boolean isSeen = asking.form() instanceof Form.Rejects
+                || effects.withCallbacks(asking).may(Effect.SEEN_TO_ASK_FOR_INPUT);
+        if (task.stream().anyMatch(step -> step.action() instanceof Action.Union)) {
+            if (isSeen && task.stream().anyMatch(step -> step.action() instanceof Action.Read)) {
+                counting.refuseLostFiles();
+            }
+        } else if (task.get(0).action() instanceof Action.Read) {
+            found.put(
+                    task.get(0).id(),
+                    new ObjectStep(task.get(0).id(), true, counting.cause(), isSeen || counting.needsFiles()));
         }
     }
 
     /** A step, and those that hand their objects on to it through steps that pass the test. */
-    private BitSet sameTask(Step last, Predicate<Step> through) {
+    static BitSet sameTask(JobPlan plan, Step last, Predicate<Step> through) {
         BitSet steps = new BitSet();
         steps.set(last.id());
         for (int id = last.id(); id >= 0; id = steps.previousSetBit(id - 1)) {

@@ -44,6 +44,15 @@ public record Step(
         return action instanceof Action.Each each && each.code() == Action.Code.USER;
     }
 
+    /** Whether that mapper is one indeed, and not the engine's adapter for a reducer or combiner. */
+    public boolean hasMapperClass() {
+        return form() instanceof Form.Opaque opaque && opaque.mapperClass().isPresent();
+    }
+
+    public boolean callsMapperOrReducer() {
+        return isUsersMapper() || (action instanceof Action.Gather gather && gather.code() == Action.Code.USER);
+    }
+
     /** Whether it is a shuffle with a fold. */
     public boolean folds() {
         return action instanceof Action.Gather gather && gather.format().fold().isPresent();

@@ -85,7 +85,7 @@ class InputSplitterTest {
         List<Found> files = new JobListing(uri -> storage, path -> path)
                 .of(plan.inputs().get(0).paths(), false)
                 .files();
-        return splitter.split(plan, new Workload.Inputs(Map.of(0, files), Map.of()), input -> false);
+        return splitter.split(plan, new Workload.Inputs(Map.of(0, files), Map.of()), input -> InputSplitter.Cut.FITTED);
     }
 
     /** The names of the files in each split. */

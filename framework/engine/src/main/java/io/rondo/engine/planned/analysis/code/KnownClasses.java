@@ -42,6 +42,26 @@ public final class KnownClasses {
     private static final Pattern LOGGING_LIBRARIES =
             Pattern.compile("(org\\.slf4j|ch\\.qos|org\\.apache\\.(commons\\.)?log).*");
 
+    /** The JDK's calls, as {@code owner.name}. Most programs never need these patterns compiled. */
+    private static final class Calls {
+        /** These change their receiver. */
+        static final Pattern CHANGING = Pattern.compile(
+                "java/util/(?!Optional|Locale|UUID|function/|stream/|logging/|regex/Pattern)[\\w/$]+\\.((add|put|remove|retain"
+                        + "|set|replace|compute|offer|poll)\\w*|clear|merge|sort|push|pop|load|flip|take|\\w+And[A-Z]\\w*"
+                        + "|increment|decrement|accumulate|reset|lazySet)"
+                        + "|java/util/(\\w*Random|StringTokenizer)\\.next\\w*"
+                        + "|java/util/(\\w*Calendar|Scanner|Formatter|regex/Matcher|zip/(CRC|Adler|\\w+flater)\\w*)\\.\\w+"
+                        + "|java/text/\\w+\\.(format|(parse|set|apply)\\w*)"
+                        + "|java/lang/StringBu\\w+\\.((append|delete|set)\\w*|insert|replace|reverse)"
+                        + "|java/nio/\\w*Buffer\\.(put\\w*|clear|flip|rewind|compact)"
+                        + "|java/io/\\w+\\.(write|append|read|print)\\w*"
+                        + "|(java/security/MessageDigest|javax/crypto/(Mac|Cipher))\\.(update|digest|reset|init|doFinal)");
+
+        /** These are static, and change their first argument. */
+        static final Pattern CHANGING_ARGUMENT = Pattern.compile(
+                "java/util/(Collections|Arrays)\\.(addAll|setAll|replaceAll|sort|fill|shuffle|reverse|rotate|swap|parallel\\w+)");
+    }
+
     private KnownClasses() {}
 
     public static boolean isOfJdk(Class<?> type) {
@@ -95,6 +115,17 @@ public final class KnownClasses {
 
     public static boolean onlyReads(MethodInsnNode call) {
         return READING.matcher(call.owner + "." + call.name).matches();
+    }
+
+    /**
+     * Whether a method of the JDK is known to change its receiver, or its first argument if it is static.
+     *
+     * @param method as {@code owner.name}
+     */
+    public static boolean changesFirstOperand(String method, boolean isStatic) {
+        return (isStatic ? Calls.CHANGING_ARGUMENT : Calls.CHANGING)
+                .matcher(method)
+                .matches();
     }
 
     /** Goes by the class's name, with dots or slashes. */

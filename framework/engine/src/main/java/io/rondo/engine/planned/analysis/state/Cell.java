@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.analysis.state;
 
+import java.lang.reflect.Field;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -32,7 +33,12 @@ final class Cell {
         final Set<Object> value = new HashSet<>();
         Change change;
         StateUse function;
-        StateUse.Kind kind;
+
+        /** Whether it stands in a library, or in code that may not run at all. */
+        boolean isGuess;
+
+        /** Whether it fills a library's map. Those caches are too intricate to judge by one of the library's classes. */
+        boolean isLibraryCache;
 
         /** The arms that it stands in, the outermost first. */
         List<Condition.Arm> control;
@@ -71,6 +77,12 @@ final class Cell {
     final String name;
     final Map<Object, Write> writes = new LinkedHashMap<>();
 
+    /** The static field that it is, or through which it is reached; null if there is none. */
+    Field staticField;
+
+    /** The test of a limit under which it is emptied, as the map of a mapper that combines is; null if there is none. */
+    Condition flushedBy;
+
     /** What it holds before the first call. */
     Traced initial = Traced.NOTHING;
 
@@ -87,6 +99,7 @@ final class Cell {
     boolean isFetched;
 
     boolean isBoolean;
+    boolean isOfAtomic;
 
     /** Whether one call both tests and sets it, as {@code compareAndSet} does. */
     boolean isLatch;
@@ -98,6 +111,15 @@ final class Cell {
 
     boolean outlivesCall() {
         return isLeftChanged && !isBuffer;
+    }
+
+    /** Whether it is a lambda's variable, or the content of a container that a lambda has captured. */
+    boolean isCapturedVariable() {
+        return owner.isVariable() || (owner.isCaptured && !isOfArray() && owner.cells.get(CONTENT) == this);
+    }
+
+    private boolean isOfArray() {
+        return owner.type != null && owner.type.isArray();
     }
 
     /** Whether a write only stores what any later call would compute too, as in a cache or a lazy initialisation. */
@@ -191,7 +213,7 @@ final class Cell {
                 && test.arms.stream().filter(arm -> arm.written.contains(this)).count() == 1;
     }
 
-    private boolean accumulates(Write write) {
+    boolean accumulates(Write write) {
         return write.change == Change.UPDATE || (write.value.contains(this) && !write.key.contains(this));
     }
 

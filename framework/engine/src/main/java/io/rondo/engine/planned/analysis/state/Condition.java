@@ -13,6 +13,9 @@ final class Condition {
     /** Whether it asks which value is greater, as a running maximum does and a cache does not. */
     boolean orders;
 
+    /** Whether it does so for two numbers, of which neither is the constant 0. */
+    boolean isLimit;
+
     /** One outcome of the test. */
     final class Arm {
         final Set<Cell> written = new LinkedHashSet<>();
@@ -37,6 +40,10 @@ final class Condition {
 
     /** Its origins, with those of the conditions among them. */
     Set<Object> tested() {
+        return tested(origins);
+    }
+
+    static Set<Object> tested(Set<Object> origins) {
         return Cell.closure(origins, origin -> origin instanceof Condition);
     }
 }

@@ -1,5 +1,8 @@
 package io.rondo.engine.planned.analysis.state;
 
+import io.rondo.api.Counter;
+import io.rondo.api.Emitter;
+import io.rondo.api.TaskContext;
 import io.rondo.engine.planned.analysis.LambdaBody;
 import io.rondo.engine.planned.analysis.code.Callee;
 import io.rondo.engine.planned.analysis.code.Members;
@@ -20,6 +23,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 final class Dispatch {
     /** An unknown object of these interfaces, or one that they have composed, most likely runs the program's code. */
     private static final Set<String> FUNCTION_PACKAGES = Set.of("java.util.function", "kotlin.jvm.functions");
+
+    private static final String EMITTER = Type.getDescriptor(Emitter.class);
 
     private Dispatch() {}
 
@@ -43,9 +48,6 @@ final class Dispatch {
             site.function.cells = before;
             Site inner = site.inner(target.getKey());
             if (target.getKey() instanceof HeapObject lambda) {
-                if (lambda.lasts() && !call.owner.startsWith("kotlin/")) {
-                    inner.kind = inner.kind.atMost(StateUse.Kind.OTHER);
-                }
                 result =
                         result.or(callLambda(inner, lambda, i -> arguments.get(Math.min(i + 1, arguments.size() - 1))));
             } else {
@@ -80,9 +82,7 @@ final class Dispatch {
         for (LambdaBody body : lambda.bodies) {
             site.function.spend(site);
             Site inner = site.inner(body);
-            if (lambda.bodies.size() > 1) {
-                inner.kind = StateUse.Kind.UNKNOWN;
-            }
+            inner.isGuess |= lambda.bodies.size() > 1;
             MethodInsnNode call = body.call();
             List<Traced> arguments = new ArrayList<>(lambda.captured);
             if (call.name.equals("<init>")) {
@@ -114,7 +114,6 @@ final class Dispatch {
             } else if (callee != null && (callee.owner() == type || function.isOwn(callee.owner()))) {
                 Site inner = site.inner(callee.code());
                 if (!isOwn) {
-                    inner.kind = inner.kind.atMost(StateUse.Kind.OTHER);
                     function.effects.call(site, type, call, arguments);
                 }
                 return new StateTracer(inner, callee).run(arguments);
@@ -133,8 +132,22 @@ final class Dispatch {
             function.cannotRead(
                     "the code behind " + call.owner.substring(call.owner.lastIndexOf('/') + 1) + "." + call.name);
         }
+        if (type == TaskContext.class) {
+            return function.ask(call.name, new LibraryCall(site, type, call, arguments).result());
+        } else if (type == Counter.class && call.name.equals("value")) {
+            return function.readCounter(site);
+        } else if (type == Emitter.class && call.name.equals("emit")) {
+            function.emit(site, arguments.get(0), arguments.subList(1, arguments.size()));
+            return Traced.NOTHING;
+        } else if (handsOnEmitter(call)) {
+            function.emit(site, Traced.NOTHING, arguments);
+        }
         function.effects.call(site, type, call, arguments);
         return new LibraryCall(site, type, call, arguments).result();
+    }
+
+    private static boolean handsOnEmitter(MethodInsnNode call) {
+        return call.desc.lastIndexOf(EMITTER, call.desc.indexOf(')')) >= 0;
     }
 
     private static boolean isRunning(Site site, Callee callee) {

@@ -1,6 +1,8 @@
 package io.rondo.engine.planned.analysis.state;
 
+import io.rondo.api.Program;
 import io.rondo.engine.planned.analysis.LambdaBody;
+import io.rondo.engine.planned.analysis.code.CallGraph;
 import io.rondo.engine.planned.analysis.code.Callee;
 import io.rondo.engine.planned.analysis.code.ControlFlow;
 import io.rondo.engine.planned.analysis.code.KnownClasses;
@@ -19,6 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /** The objects that the functions of a plan reach. It looks into those that exist, and runs none of their code. */
 final class Heap {
@@ -53,7 +60,22 @@ final class Heap {
         return graphs.computeIfAbsent(method, ControlFlow::new);
     }
 
-    Traced hold(Object instance, String name, List<LambdaBody> wrappers) {
+    /** @param function an object, or the class of which the engine will make one */
+    Traced holdFunction(Object function) {
+        Class<?> host = (function instanceof Class<?> type ? type : function.getClass()).getNestHost();
+        if (Program.class.isAssignableFrom(host)) {
+            initialised.add(host);
+        }
+        if (function instanceof Class<?> type) {
+            HeapObject unmade = new HeapObject(type.getSimpleName());
+            unmade.type = type;
+            unmade.isUnmade = true;
+            return Traced.of(unmade);
+        }
+        return hold(function, "the function", List.of());
+    }
+
+    private Traced hold(Object instance, String name, List<LambdaBody> wrappers) {
         if (instance == null || instance instanceof String || isBox(instance)) {
             return Traced.NOTHING;
         } else if (held.containsKey(instance)) {
@@ -64,6 +86,9 @@ final class Heap {
         held.put(instance, object);
         object.instance = instance;
         object.type = type;
+        if (KnownClasses.isOfUser(type)) {
+            initialised.add(type);
+        }
         object.isConsole = instance == System.out || instance == System.err;
         if (type.isHidden() && KnownClasses.isOfUser(type)) {
             object.bodies = LambdaBody.of(instance, wrappers);
@@ -104,17 +129,36 @@ final class Heap {
             Class<?> declaring = field.getDeclaringClass();
             boolean isAtHand = (isStatic ? initialised.contains(declaring) : declaring.isInstance(owner.instance))
                     && field.trySetAccessible();
+            cell.staticField = isStatic ? field : owner.staticField;
             begin(
                     cell,
-                    isAtHand ? Collections.singletonList(Members.valueOf(field, owner.instance)) : List.of(),
+                    isAtHand || owner.isUnmade
+                            ? Collections.singletonList(isAtHand ? Members.valueOf(field, owner.instance) : null)
+                            : List.of(),
                     field.getType().isPrimitive());
             for (HeapObject object : cell.initial.objects()) {
-                object.isStatic |= isStatic;
+                if (isStatic && object.instance == null && KnownClasses.isOfUser(field.getType())) {
+                    object.type = madeByInitialiser(field);
+                }
                 object.isConsole |= declaring == System.class && field.getType() == PrintStream.class;
                 object.isCaptured |= field.isSynthetic(); // by an inner class
             }
         }
         return cell;
+    }
+
+    /** The class of the new object with which a static field is initialised; null if that is not known. */
+    private static Class<?> madeByInitialiser(Field field) {
+        Callee initialiser = new CallGraph().declared(field.getDeclaringClass(), CallGraph.INITIALISER, "()V");
+        for (AbstractInsnNode at : initialiser == null ? new InsnList() : initialiser.code().instructions) {
+            if (at.getOpcode() == Opcodes.PUTSTATIC
+                    && ((FieldInsnNode) at).name.equals(field.getName())
+                    && at.getPrevious() instanceof MethodInsnNode call
+                    && call.name.equals("<init>")) {
+                return Members.load(field.getDeclaringClass(), call.owner);
+            }
+        }
+        return null;
     }
 
     /** @param index {@link Cell#CONTENT}, or a name for one element */
@@ -126,6 +170,7 @@ final class Heap {
         cell = new Cell(owner, owner.name);
         owner.cells.put(index, cell);
         if (owner.lasts()) {
+            cell.staticField = owner.staticField;
             cell.isBoolean = owner.type == boolean[].class && owner.isVariable();
             begin(
                     cell,
@@ -166,6 +211,9 @@ final class Heap {
             HeapObject unknown = new HeapObject(cell.name);
             unknown.depth = cell.owner.depth + 1;
             initial = Traced.of(unknown);
+        }
+        for (HeapObject object : initial.objects()) {
+            object.staticField = object.staticField == null ? cell.staticField : object.staticField;
         }
         cell.initial = new Traced(initial.objects(), Set.of(), zero ? 0 : null);
     }

@@ -2,6 +2,7 @@ package io.rondo.engine.planned.analysis.state;
 
 import io.rondo.engine.planned.analysis.LambdaBody;
 import java.lang.reflect.Array;
+import java.lang.reflect.Field;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,11 @@ final class HeapObject {
     /** Whether a lambda has captured it, or a container that it is in. */
     boolean isCaptured;
 
-    /** Whether a static field refers to it. */
-    boolean isStatic;
+    /** The static field through which it is reached; null if there is none. */
+    Field staticField;
+
+    /** Whether the engine will make it, so that its fields are zero until its constructor has run. */
+    boolean isUnmade;
 
     /** Whether it is {@code System.out} or {@code System.err}. */
     boolean isConsole;

@@ -5,12 +5,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.IntSummaryStatistics;
 import java.util.Iterator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,7 +24,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
  * A call whose code is not read. Its result depends on all its arguments, and it calls the lambdas among them. Of the
- * objects that outlive a function's call, it changes only the containers of the JDK.
+ * objects that outlive a function's call, it changes only the containers of the JDK, and holders with a method {@code set}.
  */
 final class LibraryCall {
     private static final Pattern HOLDER =
@@ -40,13 +42,12 @@ final class LibraryCall {
             IntSummaryStatistics.class,
             LongSummaryStatistics.class,
             DoubleSummaryStatistics.class);
-    /** SimpleDateFormat and the other classes that are often shared although they are not thread-safe. */
-    private static final Pattern UNSAFE = Pattern.compile(
-            "java\\.(text\\.\\w+Format|util\\.(\\w*Calendar|regex\\.Matcher)|security\\.MessageDigest.*)");
-
     private static final Pattern PRINTING =
             Pattern.compile(".*\\.printStackTrace|scala/(Predef|Console)\\$\\.(print(ln|f)?|out|err)");
-    private static final Pattern USING = Pattern.compile("format|parse.*|set.*|add|reset|update|digest");
+    private static final Pattern FILLING = Pattern.compile("fill|setAll|arraycopy|get(Chars|Bytes)?|read\\w*");
+    private static final Pattern CHANGING_CONTENT =
+            Pattern.compile("add.*|offer.*|push|poll.*|pop|remove.*|set|flip|(in|de)crement"
+                    + "|getAnd\\w+|\\w+AndGet|compareAndSet|put|putIfAbsent|merge|compute|computeIfPresent");
     private static final Pattern CHANGING = Pattern.compile(
             "append.*|insert|putAll|replace|retainAll|next(Int|Long|Double)?|previous|accept|accumulate|lazySet");
     private static final Pattern EMPTYING = Pattern.compile("clear|reset|\\w+ThenReset");
@@ -95,6 +96,11 @@ final class LibraryCall {
         return isHolder(type);
     }
 
+    /** Whether this method of a collection, a map or an atomic changes it. */
+    static boolean changesContent(String method) {
+        return CHANGING_CONTENT.matcher(method).matches();
+    }
+
     private static boolean isHolder(Class<?> type) {
         return HOLDER.matcher(type.getName()).matches();
     }
@@ -116,8 +122,12 @@ final class LibraryCall {
             return ofContainer(first, arguments.subList(1, arguments.size()));
         } else if (type == System.class && name.equals("arraycopy")) {
             return copy(first, arguments.get(2));
+        } else if (type == Collections.class && name.equals("addAll")) {
+            update(first, site.within(arguments.subList(1, 2)));
+        } else if (lasts && !isStatic && name.equals("set") && !KnownClasses.isOfJdk(type)) {
+            set(first, Traced.NOTHING.from(site.within(arguments.subList(1, arguments.size()))));
         }
-        noteBuffersAndRaces(first);
+        noteBuffersAndScratch(first);
         Traced result = Traced.of(site.made).from(site.within(arguments));
         Traced elements = result;
         for (HeapObject object : first.objects()) {
@@ -138,37 +148,43 @@ final class LibraryCall {
     private void update(Traced target, Set<Object> origins) {
         for (HeapObject object : target.objects()) {
             Cell content = site.heap.element(object, Cell.CONTENT);
-            site.write(content, Cell.Change.UPDATE, Traced.NOTHING, Traced.NOTHING.from(origins), false);
+            site.write(content, Cell.Change.UPDATE, Traced.NOTHING, Traced.NOTHING.from(origins));
+        }
+    }
+
+    /** As with a reused {@code ByteView} or Hadoop's {@code Text}. */
+    private void set(Traced holder, Traced value) {
+        for (HeapObject object : holder.objects()) {
+            if (object.lasts()) {
+                site.write(site.heap.element(object, Cell.CONTENT), Cell.Change.ASSIGN, Traced.NOTHING, value);
+            }
         }
     }
 
     /** A copy within one array keeps earlier elements, as a sliding window does. */
     private Traced copy(Traced source, Traced destination) {
         for (HeapObject array : destination.objects()) {
-            site.heap.element(array, Cell.CONTENT).isBuffer |= !source.objects().contains(array);
+            if (!source.objects().contains(array)) {
+                site.refill(site.heap.element(array, Cell.CONTENT));
+            }
         }
         update(destination, site.within(List.of(source)));
         return Traced.NOTHING;
     }
 
-    private void noteBuffersAndRaces(Traced first) {
-        if (Accesses.fills(name) && call.desc.contains("[")) {
+    private void noteBuffersAndScratch(Traced first) {
+        if (FILLING.matcher(name).matches() && call.desc.lastIndexOf('[', call.desc.indexOf(')')) >= 0) {
             for (Traced argument : isStatic ? arguments : arguments.subList(1, arguments.size())) {
                 for (HeapObject array : argument.objects()) {
-                    site.heap.element(array, Cell.CONTENT).isBuffer = true;
+                    site.refill(site.heap.element(array, Cell.CONTENT));
+                    if (KnownClasses.isOfJdk(type)) {
+                        site.function.scratch.fill(site, array);
+                    }
                 }
             }
         }
-        for (HeapObject object : first.objects()) {
-            if (object.isStatic
-                    && !isStatic
-                    && !site.isLocked
-                    && site.kind != StateUse.Kind.UNKNOWN
-                    && UNSAFE.matcher(type.getName()).matches()
-                    && USING.matcher(name).matches()) {
-                site.function.races(
-                        "the " + call.owner.substring(call.owner.lastIndexOf('/') + 1) + " in " + object.name);
-            }
+        if (KnownClasses.changesFirstOperand(call.owner + "." + name, isStatic)) {
+            first.objects().forEach(object -> site.function.scratch.modify(site, object, type == Random.class));
         }
     }
 
@@ -240,36 +256,45 @@ final class LibraryCall {
     private void change(Cell cell, Traced key, Traced value) {
         boolean isMap = Map.class.isAssignableFrom(type);
         boolean isText = CharSequence.class.isAssignableFrom(type);
-        boolean counts = Number.class.isAssignableFrom(type) && !name.equals("set");
-        boolean isIdiom = (isMap || Collection.class.isAssignableFrom(type) || Places.isContainer(call.owner))
-                && (cell.owner.isCaptured || counts || (usesResult && !name.equals("compareAndSet")));
-        if (!isIdiom && (isMap || ThreadLocal.class.isAssignableFrom(type)) && !site.isInOwnCode()) {
-            site.kind = StateUse.Kind.UNKNOWN; // a library's caches are too intricate to judge by one of its classes
-        }
         cell.isFetched |= name.startsWith("get") || name.equals("computeIfAbsent");
         if ((EMPTYING.matcher(name).matches() && arguments.size() == 1) || (isText && cutsBack(cell))) {
             site.function.cells = site.function.cells.emptying(cell);
             site.heap.store(cell, value);
+            site.function.scratch.modify(site, cell.owner, false);
+            for (Condition test : site.conditions()) {
+                if (isMap && test.isLimit && !Traced.hasArguments(test.tested())) {
+                    cell.flushedBy = test;
+                }
+            }
         } else if (isMap && name.endsWith("IfAbsent")) {
-            site.write(cell, Cell.Change.PUT_IF_ABSENT, key, value, isIdiom && name.startsWith("put"));
+            site.write(cell, Cell.Change.PUT_IF_ABSENT, key, value);
         } else if ((isMap && name.equals("put")) || (name.equals("set") && arguments.size() == 3)) {
-            site.write(cell, Cell.Change.PUT, key, value, isIdiom);
+            site.write(cell, Cell.Change.PUT, key, value);
         } else if (isMap && name.equals("remove") && !usesResult) {
             return; // as from a cache
-        } else if (Places.changes(name) || CHANGING.matcher(name).matches()) {
+        } else if (changesContent(name) || CHANGING.matcher(name).matches()) {
             boolean assigns = name.equals("set") || name.endsWith("Set");
             cell.isBoolean = type == AtomicBoolean.class;
             cell.isLatch |= cell.isBoolean && name.endsWith("AndSet");
             if (isHolder(type)) {
+                cell.isOfAtomic = true;
                 site.write(
                         cell,
                         Cell.Change.ASSIGN,
                         key,
-                        assigns ? value : value.from(site.read(cell).origins()),
-                        isIdiom);
+                        assigns ? value : value.from(site.read(cell).origins()));
             } else {
-                site.write(cell, Cell.Change.UPDATE, key, value, isIdiom);
+                // A second setup leaves such a set or map as the first has left it.
+                boolean repeatable = Set.class.isAssignableFrom(type) || name.matches("putAll|remove.*|retainAll");
+                site.write(
+                        cell,
+                        repeatable && !site.function.isAtRecord() ? Cell.Change.PUT : Cell.Change.UPDATE,
+                        key,
+                        value);
             }
+        }
+        if (cell.writes.containsKey(site) && !site.isInOwnCode() && !cell.owner.isCaptured) {
+            cell.writes.get(site).isLibraryCache = isMap || ThreadLocal.class.isAssignableFrom(type);
         }
     }
 }

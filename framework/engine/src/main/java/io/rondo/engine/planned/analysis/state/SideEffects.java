@@ -16,8 +16,10 @@ import org.objectweb.asm.tree.MethodInsnNode;
 final class SideEffects {
     /** What decides whether a certain effect takes place. */
     final Set<Object> certain = new LinkedHashSet<>();
-    /** The same for the certain effects that are given a part of the record. */
-    final Set<Object> withRecord = new LinkedHashSet<>();
+    /** The same for failures, and for the certain effects that are given a part of the record. */
+    final Set<Object> ofRecord = new LinkedHashSet<>();
+    /** What decides any branch. */
+    final Set<Object> tested = new LinkedHashSet<>();
     /** What decides any effect, or is handed to one along with the record. */
     final Set<Object> possible = new LinkedHashSet<>();
     /** What is handed to any effect. */
@@ -29,7 +31,7 @@ final class SideEffects {
         List<Condition> conditions = site.conditions();
         possible.addAll(conditions);
         if (site.isInOwnCode() && !conditions.isEmpty()) {
-            certain.add(conditions.get(conditions.size() - 1));
+            ofRecord.add(conditions.get(conditions.size() - 1));
         }
     }
 
@@ -51,7 +53,7 @@ final class SideEffects {
             boolean isNew = !receiver.lasts() && receiver.objects().stream().anyMatch(object -> object.type != null);
             if (dropsResult && !isNew && (takesRecord || !isContainer)) {
                 certain.addAll(site.conditions());
-                withRecord.addAll(takesRecord ? site.conditions() : List.of());
+                ofRecord.addAll(takesRecord ? site.conditions() : List.of());
             }
         }
     }
@@ -61,7 +63,7 @@ final class SideEffects {
         if (LibraryCall.isContainer(type)) {
             // A change to the container that was tested only keeps the state up to date.
             return receiver.lasts()
-                    && Places.changes(call.name)
+                    && LibraryCall.changesContent(call.name)
                     && !call.name.equals("set")
                     && site.conditions().stream()
                             .flatMap(condition -> condition.tested().stream())

@@ -32,8 +32,8 @@ final class Site {
     /** The arms that it stands in, the outermost first. */
     List<Condition.Arm> control = List.of();
 
-    /** The most that can be said of state which is written here. */
-    StateUse.Kind kind = StateUse.Kind.IDIOM;
+    /** Whether it lies in one of several methods that a lambda may stand for. */
+    boolean isGuess;
 
     /** The exception classes from which its method recovers here. */
     List<String> caught = List.of();
@@ -62,7 +62,7 @@ final class Site {
         if (site == null) {
             site = new Site(function, heap, this);
             site.control = control;
-            site.kind = kind;
+            site.isGuess = isGuess;
             site.isInLoop = isInLoop;
             site.isLocked = isLocked;
             site.usesResult = usesResult;
@@ -97,6 +97,15 @@ final class Site {
 
     /** The origins of some values, and of all that code which is not followed can find in them. */
     Set<Object> within(List<? extends Traced> values) {
+        return within(values, false);
+    }
+
+    /** The same for results, of which all fields count. */
+    Set<Object> withinResults(List<? extends Traced> values) {
+        return within(values, true);
+    }
+
+    private Set<Object> within(List<? extends Traced> values, boolean allFields) {
         Set<Object> origins = new LinkedHashSet<>();
         Set<HeapObject> seen = new HashSet<>();
         for (Deque<Traced> open = new ArrayDeque<>(values); !open.isEmpty(); ) {
@@ -105,7 +114,8 @@ final class Site {
             for (HeapObject object : value.objects()) {
                 if (seen.add(object)) {
                     object.cells.forEach((name, cell) -> {
-                        if (!object.lasts()
+                        if (allFields
+                                || !object.lasts()
                                 || name.startsWith("[")
                                 || function.cells.overwritten().contains(cell)) {
                             open.add(read(cell));
@@ -117,15 +127,19 @@ final class Site {
         return origins;
     }
 
-    /** @param isIdiom whether the manual lists this way to keep state */
-    void write(Cell cell, Cell.Change change, Traced key, Traced value, boolean isIdiom) {
+    void write(Cell cell, Cell.Change change, Traced key, Traced value) {
         heap.store(cell, value.from(key.origins()).from(conditions()));
         if (!cell.owner.lasts()) {
+            function.scratch.write(this, cell, change, value.origins());
             return;
         }
         Set<Object> origins = within(List.of(value));
+        function.scratch.write(this, cell, change, origins);
         boolean assigns = change == Cell.Change.ASSIGN;
-        if (assigns && value.isZero() && cell.initial.isZero()) {
+        if (!function.isAtRecord() && !addsToStaticField(cell, change, origins)) {
+            prepare(cell, assigns, value);
+            return;
+        } else if (assigns && value.isZero() && cell.initial.isZero()) {
             function.cells = function.cells.emptying(cell);
             return;
         } else if (assigns
@@ -139,7 +153,8 @@ final class Site {
         write.value.addAll(origins);
         write.change = change;
         write.function = function;
-        write.kind = isIdiom ? kind : kind.atMost(StateUse.Kind.OTHER);
+        write.isGuess = isGuess || !isInOwnCode();
+        function.written.add(cell);
         write.control = control;
         write.endsLikeOtherArm = endsLikeOtherArm;
         write.leadsToFalse = leadsToFalse.getAsBoolean();
@@ -147,6 +162,31 @@ final class Site {
         boolean refills = change == Cell.Change.PUT && !Traced.hasArguments(write.key) && !origins.contains(cell);
         cell.isBuffer |= refills && isInLoop;
         function.cells = function.cells.changing(cell, assigns || (refills && write.key.isEmpty()));
+    }
+
+    /** Whether a write outside the calls for records builds on what the tasks before have left in this process. */
+    private boolean addsToStaticField(Cell cell, Cell.Change change, Set<Object> origins) {
+        return cell.staticField != null
+                && !function.cells.overwritten().contains(cell)
+                && (change == Cell.Change.UPDATE || (change == Cell.Change.ASSIGN && origins.contains(cell)));
+    }
+
+    /** What a constructor, {@code setup} or {@code cleanup} writes does not pass from one record to the next. */
+    private void prepare(Cell cell, boolean assigns, Traced value) {
+        if (!value.isZero()) {
+            cell.initial = cell.initial.from(Set.of());
+        }
+        if (cell.staticField != null) {
+            control.forEach(arm -> arm.written.add(cell));
+        }
+        if (assigns && cell.staticField != null) {
+            function.cells = function.cells.changing(cell, true);
+        }
+    }
+
+    /** Notes that the call for a record fills a cell anew. */
+    void refill(Cell cell) {
+        cell.isBuffer |= function.isAtRecord();
     }
 
     /** Whether the function may catch an exception that is thrown here, and go on to a result. */

@@ -40,14 +40,19 @@ final class StateTracer implements Walker.FlowRules<Traced> {
         this.method = method;
         this.code = method.code().instructions;
         this.graph = call.heap.graphOf(method);
-        this.locks = method.is(Opcodes.ACC_SYNCHRONIZED);
     }
 
     Traced run(List<Traced> arguments) {
+        locks = method.is(Opcodes.ACC_SYNCHRONIZED) && (method.is(Opcodes.ACC_STATIC) || isShared(arguments.get(0)));
         states.put(0, function.cells);
         Walker.toFixedPoint(method, arguments, this);
         function.cells = atExit == null ? states.get(0) : atExit;
         return result;
+    }
+
+    /** Whether all tasks would lock the same object: a class, or one in a static field. */
+    private static boolean isShared(Traced monitor) {
+        return monitor.objects().isEmpty() || monitor.objects().stream().anyMatch(object -> object.staticField != null);
     }
 
     @Override
@@ -177,6 +182,11 @@ final class StateTracer implements Walker.FlowRules<Traced> {
                     || (opcode >= Opcodes.IF_ICMPLT && opcode <= Opcodes.IF_ICMPLE)
                     || (instruction.getPrevious() instanceof MethodInsnNode test
                             && test.name.matches("isAfter|isBefore|after|before"));
+            condition.isLimit = condition.orders
+                    && (operands.size() == 2 || instruction.getPrevious().getOpcode() == Opcodes.LCMP);
+            if (site(instruction).isInOwnCode()) {
+                function.effects.tested.add(condition);
+            }
         } else if (opcode == Opcodes.ATHROW) {
             function.effects.failure(site(instruction));
             for (HeapObject exception : operands.get(0).objects()) {
@@ -185,7 +195,7 @@ final class StateTracer implements Walker.FlowRules<Traced> {
                 }
             }
         }
-        locks |= opcode == Opcodes.MONITORENTER;
+        locks |= opcode == Opcodes.MONITORENTER && isShared(operands.get(0));
         return value;
     }
 
@@ -214,9 +224,7 @@ final class StateTracer implements Walker.FlowRules<Traced> {
                     value = value.or(Traced.of(object)); // an object that was made elsewhere stands for its parts too
                 }
             } else if (owner.writesTo(object)) {
-                Traced written = operands.get(operands.size() - 1);
-                boolean counts = site.within(List.of(written)).contains(cell);
-                site.write(cell, Cell.Change.ASSIGN, Traced.NOTHING, written, counts || object.isVariable());
+                site.write(cell, Cell.Change.ASSIGN, Traced.NOTHING, operands.get(operands.size() - 1));
             }
         }
         return value;
@@ -240,17 +248,13 @@ final class StateTracer implements Walker.FlowRules<Traced> {
                     value = value.or(site.read(read));
                 }
             } else if (array.writesTo(object)) {
-                Traced written = operands.get(2);
                 // A loop that goes on from a fresh first element fills a table.
-                all.isBuffer |= !isSingle
+                if (!isSingle
                         && site.isInLoop
-                        && !Collections.disjoint(object.cells.values(), site.function.cells.overwritten());
-                site.write(
-                        cell,
-                        isSingle ? Cell.Change.ASSIGN : Cell.Change.PUT,
-                        index,
-                        written,
-                        object.isVariable() || written.origins().contains(cell));
+                        && !Collections.disjoint(object.cells.values(), site.function.cells.overwritten())) {
+                    site.refill(all);
+                }
+                site.write(cell, isSingle ? Cell.Change.ASSIGN : Cell.Change.PUT, index, operands.get(2));
             }
             if (all.isBuffer) {
                 object.cells.values().forEach(each -> each.isBuffer = true);

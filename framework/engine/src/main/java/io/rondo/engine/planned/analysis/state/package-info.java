@@ -1,5 +1,2 @@
-/**
- * Finds the state that functions keep from one record to the next. {@code RunningCounts} recognises the closed list of
- * idioms that make a step sequential. {@code StateUse} follows all state, to learn what depends on it.
- */
+/** Finds the state that functions, mappers and reducers keep from one record to the next, and what depends on it. */
 package io.rondo.engine.planned.analysis.state;

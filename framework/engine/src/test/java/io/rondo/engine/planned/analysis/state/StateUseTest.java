@@ -2,11 +2,11 @@ package io.rondo.engine.planned.analysis.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Function1;
 import io.rondo.engine.recorded.graph.StateScope;
 import io.rondo.engine.recorded.graph.Step;
+import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A function that remembers records needs one task; one with a cache or a scratch object must keep all its tasks. */
-class RunningCountsTest {
+class StateUseTest {
     private static final Set<String> WORDS = new HashSet<>();
     private static final Map<String, Integer> WEIGHTS = new ConcurrentHashMap<>();
     private static final AtomicBoolean READY = new AtomicBoolean();
@@ -299,13 +299,18 @@ class RunningCountsTest {
         assertEquals(List.of(), those(true));
     }
 
-    /** Released programs rely on one task for these functions, which {@link StateUse} alone would not give them. */
     @Test
-    void whatOnlyRunningCountsMakesSequential() {
+    void whatDecidesOnlyAFailureOrACall() {
         AtomicLong bad = new AtomicLong();
-        Map<String, Integer> ids = new HashMap<>();
+        long[] lines = {0};
+        StringWriter writer = new StringWriter();
         String[] previous = {""};
-        functions.put("a dictionary", line -> ids.computeIfAbsent(line, absent -> ids.size()));
+        functions.put("a flush", line -> {
+            if (++lines[0] % 100 == 0) {
+                writer.flush();
+            }
+            return line;
+        });
         functions.put("a budget of bad lines", line -> {
             if (line.isEmpty() && bad.incrementAndGet() > 100) {
                 throw new IllegalStateException("too many empty lines");
@@ -320,25 +325,20 @@ class RunningCountsTest {
             return line;
         });
         functions.forEach((name, function) -> {
-            assertTrue(RunningCounts.occurIn(function, true), name);
-            assertFalse(hasIdiom(useOf(function)), name);
+            assertEquals(List.of(), useOf(function).inResult(), name);
+            assertFalse(useOf(function).inSideEffects().isEmpty(), name);
         });
     }
 
-    private static boolean hasIdiom(StateUse use) {
-        return Stream.concat(use.inResult().stream(), use.inSideEffects().stream())
-                .anyMatch(state -> state.kind() == StateUse.Kind.IDIOM);
-    }
-
-    private List<String> those(boolean counting) {
+    private List<String> those(boolean withState) {
         return functions.keySet().stream()
-                .filter(name -> RunningCounts.occurIn(functions.get(name), true) == counting
-                        || dependsOnState(functions.get(name)) == counting)
+                .filter(name -> {
+                    StateUse use = useOf(functions.get(name));
+                    return withState
+                            ? !use.inResult().isEmpty() || !use.inSideEffects().isEmpty()
+                            : use.inResult().stream().noneMatch(StateUse.State::isCertain);
+                })
                 .toList();
-    }
-
-    private static boolean dependsOnState(Object function) {
-        return !useOf(function).inResult().isEmpty();
     }
 
     private static StateUse useOf(Object function) {
