@@ -15,6 +15,7 @@ import io.rondo.api.Mapper;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Reducer;
+import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
 import io.rondo.api.local.LocalJobRunner;
 import io.rondo.api.local.TestJob;
@@ -30,6 +31,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -44,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The declarations, refusals and notices about state. All jobs here fail on a warning. */
 class StateRuleTest {
     private static final Logger LOG = Logger.getLogger("rows");
+    private static final StringBuilder SCRATCH = new StringBuilder();
     private static final int ROWS = 3000;
     private static final List<Long> IDS =
             LongStream.rangeClosed(1, ROWS).boxed().toList();
@@ -136,6 +139,18 @@ class StateRuleTest {
                             .perTask()
                             .sorted();
                 case "concurrent" -> rows.mapConcurrent(2, Row::id);
+                case "concurrent scratch" ->
+                    rows.mapConcurrent(2, row -> {
+                        SCRATCH.setLength(0);
+                        return SCRATCH.append(row.id).toString();
+                    });
+                case "no codec" ->
+                    rows.map(row -> (LongSupplier) row::id)
+                            .map(id -> strokes.next() == id.getAsLong() ? id.getAsLong() : 0L);
+                case "files of a union" ->
+                    rows.union(rows)
+                            .map(row -> strokes.next())
+                            .map(number -> TaskContext.current().input());
                 case "two inputs" -> rows.map(row -> ++variable[0]).union(rows.map(row -> ++variable[0]));
                 case "parser" -> rows.filter(parser::parse).map(row -> parser.id);
                 case "wrapped" -> {
@@ -254,7 +269,8 @@ class StateRuleTest {
                 "rowNumber",
                 "results",
                 "emitting",
-                "check"
+                "check",
+                "no codec"
             })
     void stateInAFunctionSeesAllRecordsInTheirOrder(String step) throws Exception {
         assertEquals(IDS, run(step, "none", "8k"));
@@ -290,6 +306,8 @@ class StateRuleTest {
         "sum,sequential,Move the state into a map",
         "read,sequential,cannot apply to read.*StateRuleTest.java",
         "read,perTask,cannot apply to read",
+        "concurrent scratch,none,StateRuleTest.SCRATCH on several threads at once",
+        "files of a union,none,stood in its file.*--accept files-lost",
         "concurrent,sequential,cannot apply to mapConcurrent",
         "map,both,both sequential and perTask"
     })

@@ -216,24 +216,24 @@ class StateTableTest {
         }
     }
 
-    static Memory inStaticField;
-
-    static final class MapsWithStatic implements Mapper<Long, Long, Long, String> {
-        @Override
-        public void map(Long key, Long id, Emitter<Long, String> out) {
-            out.emit(key, row(id, inStaticField));
-        }
-    }
-
-    static final class ReducesWithStatic implements Reducer<Long, Long, Long, String> {
-        @Override
-        public void reduce(Long id, Iterable<Long> same, Emitter<Long, String> out) {
-            out.emit(id, row(id, inStaticField));
-        }
-    }
-
     public static final class Job implements Program {
         private Memory field;
+
+        static Memory inStaticField;
+
+        static final class MapsWithStatic implements Mapper<Long, Long, Long, String> {
+            @Override
+            public void map(Long key, Long id, Emitter<Long, String> out) {
+                out.emit(key, row(id, inStaticField));
+            }
+        }
+
+        static final class ReducesWithStatic implements Reducer<Long, Long, Long, String> {
+            @Override
+            public void reduce(Long id, Iterable<Long> same, Emitter<Long, String> out) {
+                out.emit(id, row(id, inStaticField));
+            }
+        }
 
         @Override
         public void define(Plan plan, Args args) {
@@ -325,7 +325,7 @@ class StateTableTest {
 
     private void check(Setting setting, List<List<Long>> files, Kind kind, Place place) throws Exception {
         String description = kind + " in " + place + ", " + setting + "; seed " + SEED;
-        inStaticField = kind.make();
+        Job.inStaticField = kind.make();
         var result = LocalJobRunner.run(job(Job.class, setting, kind, place));
         assertEquals(
                 expected(files, kind::make, place.sees),

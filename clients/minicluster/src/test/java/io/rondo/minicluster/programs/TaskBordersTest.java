@@ -82,6 +82,55 @@ class TaskBordersTest {
         }
     }
 
+    static final class SplitsAfterHeader extends Words {
+        private Pattern header;
+
+        @Override
+        public void map(Long offset, String line, Emitter<String, Long> out) {
+            if (header == null) {
+                header = Pattern.compile(",");
+                return;
+            }
+            header.splitAsStream(line).forEach(word -> out.emit(word, 1L));
+        }
+    }
+
+    /** Combines in the mapper, caches, reuses a buffer and counts for its log. */
+    static final class Tutorial extends Words {
+        private final Map<String, Long> counts = new HashMap<>();
+        private final Map<String, String> stems = new HashMap<>();
+        private final Set<String> stopWords = new HashSet<>();
+        private final StringBuilder buffer = new StringBuilder();
+        private long lines;
+
+        @Override
+        public void setup(TaskContext context) {
+            stopWords.addAll(context.settings().keySet());
+        }
+
+        @Override
+        public void map(Long offset, String line, Emitter<String, Long> out) {
+            if (++lines % 1000 == 0) {
+                System.getLogger("lines").log(System.Logger.Level.DEBUG, lines);
+            }
+            buffer.setLength(0);
+            if (!stopWords.contains(line)) {
+                out.emit(
+                        buffer.append(stems.computeIfAbsent(line, String::trim)).toString(), 0L);
+                counts.merge(line, 1L, Long::sum);
+            }
+            if (counts.size() > 10_000) {
+                cleanup(out);
+            }
+        }
+
+        @Override
+        public void cleanup(Emitter<String, Long> out) {
+            counts.forEach(out::emit);
+            counts.clear();
+        }
+    }
+
     static final class Inherits extends AfterHeader {}
 
     static final class WithSetup extends Words {
@@ -322,6 +371,20 @@ class TaskBordersTest {
                     List.of("it depends on the field AfterHeader.header, so each task reads one whole file"),
                     planned.state());
         }
+    }
+
+    @Test
+    void aLazyFieldIsStateIfItsFirstRecordIsSkipped() {
+        assertEquals(
+                List.of(1),
+                plan(150, slots(2), lines -> lines.map(SplitsAfterHeader.class)).tasks());
+    }
+
+    @Test
+    void theFieldsOfATutorialsMapperCostItNoTask() {
+        Planned planned = plan(150, slots(2), lines -> lines.map(Tutorial.class));
+        assertEquals(List.of(3), planned.tasks());
+        assertEquals(List.of(), planned.notices());
     }
 
     @Test

@@ -156,19 +156,19 @@ class CurrentTaskTest {
     @SuppressWarnings("JavaUtilDate") // as a careless program has it
     void whatShowsATasksBordersOrChangesASharedObjectIsState() throws Exception {
         assertState(
-                "it reads a counter of its task",
+                "it depends on the value of a counter, so one task takes all its input",
                 rows -> rows.map(
                         row -> TaskContext.current().counter("rows", "all").value()));
         assertState(
                 "it calls TaskContext.task",
                 rows -> rows.map(row -> TaskContext.current().task()));
         assertState(
-                "it changes an object of TaskContext.shared that is not thread-safe",
+                "it changes an object of TaskContext.shared that is not thread-safe, so a process runs one of its tasks at a time",
                 rows -> rows.map(row -> TaskContext.current()
                         .shared("seen", task -> new ArrayList<Row>())
                         .add(row)));
         assertState(
-                "it changes an object of TaskContext.shared that is not thread-safe",
+                "it changes an object of TaskContext.shared that is not thread-safe, so a process runs one of its tasks at a time",
                 rows -> rows.map(row -> TaskContext.current()
                                 .shared("format", task -> new SimpleDateFormat("yyyy", Locale.ROOT))
                                 .format(new Date(0)))

@@ -137,15 +137,30 @@ public final class ObjectSteps {
         return rule.needs(mapper, StateRule.Need.WHOLE_FILES) || rule.needs(mapper, StateRule.Need.ONE_FILE);
     }
 
-    /** The results of an aggregate are made in the tasks of its shuffle, which gets one partition. */
+    /**
+     * The results of an aggregate are made in the tasks of its shuffle, which gets one partition. Records that cannot be
+     * shuffled are made in the one task too.
+     */
     private void intoOneTask(Step step, String cause) {
         boolean finishes = step.form() instanceof Form.Finish;
         found.put(step.id(), new ObjectStep(step.id(), !finishes, cause));
-        Step shuffle = plan.steps().get(step.inputs().get(0));
+        Step before = plan.input(step, 0);
         if (finishes
-                && shuffle.action() instanceof Action.Gather gather
+                && before.action() instanceof Action.Gather gather
                 && gather.format().partitioner().isEmpty()) {
-            intoOneTask(shuffle, cause);
+            intoOneTask(before, cause);
+        } else if (!step.action().movesRecords()
+                && (callsFunction(before) || before.action() instanceof Action.Each)
+                && !canTravel(before)) {
+            intoOneTask(before, cause);
+        }
+    }
+
+    private static boolean canTravel(Step step) {
+        try {
+            return step.types().pairs() != null;
+        } catch (RuntimeException noCodec) {
+            return false;
         }
     }
 

@@ -15,6 +15,7 @@ import io.rondo.engine.planned.analysis.state.StateUse;
 import io.rondo.engine.planned.analysis.state.StateUse.State;
 import io.rondo.engine.recorded.Combining;
 import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.StateScope;
 import io.rondo.engine.recorded.graph.Step;
@@ -188,6 +189,12 @@ public final class StateRule {
     }
 
     private void takeTurns(Step step, String cause) {
+        if (step.form() instanceof Form.MapConcurrently concurrently && concurrently.calls() > 1) {
+            Warnings.refuse(
+                    Finding.STATE_ACROSS_TASKS,
+                    step.shown() + " " + cause + " on several threads at once. Make the object within the function,"
+                            + " or use it in a synchronized block.");
+        }
         add(new Limit(step, Need.TURNS, cause, true, true));
     }
 

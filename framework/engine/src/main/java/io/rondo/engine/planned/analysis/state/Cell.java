@@ -95,6 +95,11 @@ final class Cell {
     /** Whether a loop or the JDK overwrites it, as is done to a buffer. */
     boolean isBuffer;
 
+    /** The instructions that do so, and those that read it in the call for a record. */
+    final Set<Site> refills = new HashSet<>();
+
+    final Set<Site> reads = new HashSet<>();
+
     /** Whether values are fetched from it by key. A map of which none are serves as a set. */
     boolean isFetched;
 
@@ -110,7 +115,13 @@ final class Cell {
     }
 
     boolean outlivesCall() {
-        return isLeftChanged && !isBuffer;
+        return isLeftChanged && (!isBuffer || isReadWithoutRefill());
+    }
+
+    /** Whether only some records fill it, as a header fills a table of columns, and others read it. */
+    private boolean isReadWithoutRefill() {
+        return !refills.isEmpty()
+                && reads.stream().anyMatch(read -> refills.stream().noneMatch(read::isInBranchOf));
     }
 
     /** Whether it is a lambda's variable, or the content of a container that a lambda has captured. */

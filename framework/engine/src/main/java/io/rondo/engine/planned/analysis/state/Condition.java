@@ -16,6 +16,9 @@ final class Condition {
     /** Whether it does so for two numbers, of which neither is the constant 0. */
     boolean isLimit;
 
+    /** Whether it lies outside the loops of its method. */
+    boolean isOutsideLoops;
+
     /** One outcome of the test. */
     final class Arm {
         final Set<Cell> written = new LinkedHashSet<>();

@@ -62,9 +62,12 @@ final class Heap {
 
     /** @param function an object, or the class of which the engine will make one */
     Traced holdFunction(Object function) {
-        Class<?> host = (function instanceof Class<?> type ? type : function.getClass()).getNestHost();
-        if (Program.class.isAssignableFrom(host)) {
-            initialised.add(host);
+        for (Class<?> outer = function instanceof Class<?> type ? type : function.getClass();
+                outer != null;
+                outer = outer.getEnclosingClass()) {
+            if (Program.class.isAssignableFrom(outer)) {
+                initialised.add(outer);
+            }
         }
         if (function instanceof Class<?> type) {
             HeapObject unmade = new HeapObject(type.getSimpleName());
@@ -121,11 +124,12 @@ final class Heap {
         if (cell != null) {
             return cell;
         }
-        cell = new Cell(owner, owner.isVariable() ? "a captured variable" : "the field " + Members.nameOf(field));
+        boolean isStatic = Modifier.isStatic(field.getModifiers());
+        String name = (isStatic ? "the static field " : "the field ") + Members.nameOf(field);
+        cell = new Cell(owner, owner.isVariable() ? "a captured variable" : name);
         owner.cells.put(field.getName(), cell);
         cell.isBoolean = field.getType() == boolean.class;
         if (owner.lasts()) {
-            boolean isStatic = Modifier.isStatic(field.getModifiers());
             Class<?> declaring = field.getDeclaringClass();
             boolean isAtHand = (isStatic ? initialised.contains(declaring) : declaring.isInstance(owner.instance))
                     && field.trySetAccessible();

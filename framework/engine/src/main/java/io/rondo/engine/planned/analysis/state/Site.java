@@ -91,6 +91,8 @@ final class Site {
     Traced read(Cell cell) {
         if (!cell.owner.lasts() || function.cells.overwritten().contains(cell)) {
             return cell.content;
+        } else if (caller != null && function.isAtRecord()) {
+            cell.reads.add(this);
         }
         return new Traced(Traced.union(cell.initial.objects(), cell.content.objects()), Set.of(cell), null);
     }
@@ -160,7 +162,9 @@ final class Site {
         write.leadsToFalse = leadsToFalse.getAsBoolean();
         control.forEach(arm -> arm.written.add(cell));
         boolean refills = change == Cell.Change.PUT && !Traced.hasArguments(write.key) && !origins.contains(cell);
-        cell.isBuffer |= refills && isInLoop;
+        if (refills && isInLoop) {
+            refill(cell);
+        }
         function.cells = function.cells.changing(cell, assigns || (refills && write.key.isEmpty()));
     }
 
@@ -186,7 +190,16 @@ final class Site {
 
     /** Notes that the call for a record fills a cell anew. */
     void refill(Cell cell) {
-        cell.isBuffer |= function.isAtRecord();
+        if (function.isAtRecord()) {
+            cell.isBuffer = true;
+            cell.refills.add(this);
+        }
+    }
+
+    /** Whether it stands in all arms that the other does, apart from those of loops. What another function does is not compared. */
+    boolean isInBranchOf(Site other) {
+        return function != other.function
+                || other.control.stream().allMatch(arm -> !arm.condition().isOutsideLoops || control.contains(arm));
     }
 
     /** Whether the function may catch an exception that is thrown here, and go on to a result. */

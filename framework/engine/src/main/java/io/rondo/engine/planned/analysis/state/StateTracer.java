@@ -30,6 +30,10 @@ final class StateTracer implements Walker.FlowRules<Traced> {
     private final InsnList code;
     private final ControlFlow graph;
     private final Map<Integer, CellStates> states = new HashMap<>();
+
+    /** The receivers of the calls of {@code isEmpty} in loops. */
+    private final Map<AbstractInsnNode, Traced> askedIfEmpty = new HashMap<>();
+
     private CellStates atExit;
     private boolean locks;
     private Traced result = Traced.NOTHING;
@@ -57,10 +61,23 @@ final class StateTracer implements Walker.FlowRules<Traced> {
 
     @Override
     public boolean edge(int from, int to, boolean toHandler) {
-        CellStates cells = toHandler ? states.get(from) : function.cells;
+        CellStates cells = toHandler ? states.get(from) : afterDraining(from, to);
         CellStates before = states.get(to);
         states.put(to, before == null ? cells : before.or(cells));
         return before == null || !before.covers(cells);
+    }
+
+    /** A loop that goes on until a container is empty leaves it so. */
+    private CellStates afterDraining(int from, int to) {
+        CellStates cells = function.cells;
+        AbstractInsnNode jump = code.get(from);
+        Traced container = askedIfEmpty.get(jump.getPrevious());
+        if (container != null && jump.getOpcode() == (to == from + 1 ? Opcodes.IFEQ : Opcodes.IFNE)) {
+            for (HeapObject object : container.objects()) {
+                cells = cells.emptying(call.heap.element(object, Cell.CONTENT));
+            }
+        }
+        return cells;
     }
 
     /** Where the arms of a branch meet, what they have assigned depends on its condition. */
@@ -148,6 +165,9 @@ final class StateTracer implements Walker.FlowRules<Traced> {
             return field(access, operands);
         } else if (instruction instanceof MethodInsnNode called) {
             locks |= called.owner.startsWith("java/util/concurrent/locks/");
+            if (called.name.equals("isEmpty") && operands.size() == 1 && graph.isInLoop(code.indexOf(called))) {
+                askedIfEmpty.put(called, operands.get(0));
+            }
             return Dispatch.call(site(instruction), method.owner(), called, operands);
         } else if (opcode == Opcodes.INVOKEDYNAMIC) {
             return dynamic(site(instruction), LambdaBody.madeBy(method.owner(), instruction), operands);
@@ -182,6 +202,7 @@ final class StateTracer implements Walker.FlowRules<Traced> {
                     || (opcode >= Opcodes.IF_ICMPLT && opcode <= Opcodes.IF_ICMPLE)
                     || (instruction.getPrevious() instanceof MethodInsnNode test
                             && test.name.matches("isAfter|isBefore|after|before"));
+            condition.isOutsideLoops = !graph.isInLoop(code.indexOf(instruction));
             condition.isLimit = condition.orders
                     && (operands.size() == 2 || instruction.getPrevious().getOpcode() == Opcodes.LCMP);
             if (site(instruction).isInOwnCode()) {

@@ -353,7 +353,7 @@ public final class StateUse {
                     boolean isMemo = cell.isLatch || cell.isMemo(write);
                     boolean mayBeMemo = !isMemo && cell.fillsMissingKey(write);
                     boolean shows = isMemo || mayBeMemo || write.growsBuffer()
-                            ? showsMisses(cell, all, observed)
+                            ? showsMisses(cell, all, observed) || emitsOnlyWithout(cell, write)
                             : !isHandedOn(write);
                     if (shows || mayBeMemo) {
                         found.add(new State(
@@ -400,6 +400,19 @@ public final class StateUse {
             return true;
         }
         return Collections.disjoint(stored, otherwise);
+    }
+
+    /** Whether the record that fills a memo is not emitted as the later ones are, so that it serves as a header. */
+    private boolean emitsOnlyWithout(Cell memo, Cell.Write write) {
+        for (Condition.Arm miss : write.control) {
+            if (miss.condition().tested().contains(memo)
+                    && emitted.keySet().stream().noneMatch(site -> site.control.contains(miss))
+                    && emitted.keySet().stream()
+                            .anyMatch(site -> site.conditions().contains(miss.condition()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether an earlier step writes this for just the records that it passes on, as a filter that parses does. */

@@ -167,6 +167,15 @@ class StateUseTest {
             histogram[line.length()]++;
             return histogram[line.length()];
         });
+        functions.put("columns from a header", line -> {
+            if (line.startsWith("#")) {
+                for (int i = 0; i < histogram.length; i++) {
+                    histogram[i] = line.indexOf('a' + i);
+                }
+                return 0;
+            }
+            return histogram[line.length()];
+        });
         functions.put("a total of decimals", line -> holder.total = holder.total.add(new BigDecimal(line)));
 
         assertEquals(List.of(), those(false));
@@ -219,6 +228,14 @@ class StateUseTest {
                 scratch.add(word);
             }
             return scratch.get(scratch.size() - 1);
+        });
+        functions.put("a list that is drained", line -> {
+            line.lines().forEach(scratch::add);
+            String reversed = "";
+            while (!scratch.isEmpty()) {
+                reversed = scratch.remove(0) + reversed;
+            }
+            return reversed;
         });
         functions.put("a builder", line -> {
             text.delete(0, Integer.MAX_VALUE);
