@@ -172,7 +172,9 @@ public final class StateRule {
         Effects own = effects.withCallbacks(step);
         List<StateUse> ofStep = new ArrayList<>();
         for (StateUse use : uses) {
-            if (use.step().id() == step.id()) {
+            // The functions of an aggregate are read at the step that finishes it.
+            if (use.step().id() == step.id()
+                    || (Layouts.isStart(step) && own.functions().stream().anyMatch(one -> one == use.function()))) {
                 ofStep.add(use);
             }
         }
