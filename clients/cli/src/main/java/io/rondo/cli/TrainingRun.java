@@ -45,6 +45,7 @@ final class TrainingRun {
                         .execute(new String[] {"-D", "rondo.cluster=", directory + "/items.csv", directory + "/copied"})
                 == ExitCode.SUCCEEDED;
         TrainingEvents.run(directory);
+        TrainingState.run(directory);
         try (ThreadCluster cluster = ThreadCluster.start(MiniClusterSettings.small())) {
             String addresses = cluster.addresses();
             succeeded &= submit("--cluster", addresses, "examples", "wordcount", "file:" + input, "rondo:/out");
