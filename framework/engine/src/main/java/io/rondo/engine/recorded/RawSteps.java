@@ -16,6 +16,9 @@ import java.util.List;
 
 /** Steps for another framework's tasks, which encode, partition and group their records themselves. Only workers run them. */
 public final class RawSteps {
+    /** Marks a mapper whose integration gives each task static fields of its own, so that the planner need not look at them. */
+    public interface WithOwnStaticFields {}
+
     private RawSteps() {}
 
     /**

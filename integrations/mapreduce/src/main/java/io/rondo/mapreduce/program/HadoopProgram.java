@@ -81,7 +81,7 @@ public final class HadoopProgram implements Program {
     }
 
     /** Does all the work of a task for its only record. Its step is {@code perTask}, since each task of Hadoop has its own state. */
-    private static final class WholeTask<N, I, K, V> implements Mapper<N, I, K, V> {
+    private static final class WholeTask<N, I, K, V> implements Mapper<N, I, K, V>, RawSteps.WithOwnStaticFields {
         private final Work<I, K, V> work;
         private TaskContext task;
 

@@ -14,6 +14,7 @@ import io.rondo.engine.planned.analysis.code.Members;
 import io.rondo.engine.planned.analysis.state.StateUse;
 import io.rondo.engine.planned.analysis.state.StateUse.State;
 import io.rondo.engine.recorded.Combining;
+import io.rondo.engine.recorded.RawSteps;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -43,9 +44,6 @@ import java.util.stream.IntStream;
  * that is seen to change, since a task has no copy of its own.
  */
 public final class StateRule {
-    /** Hadoop's tasks get copies of their classes, and so have static fields of their own. */
-    private static final String HADOOP = "io.rondo.mapreduce.program.HadoopProgram";
-
     public enum Need {
         /** One task sees all records in their order: for state in a function or a static field. */
         ONE_TASK,
@@ -82,7 +80,7 @@ public final class StateRule {
         List<Step> needed = plan.neededSteps();
         boolean changes = false;
         for (Step step : needed) {
-            changes |= effects.of(step).changesSharedState() && !isOfHadoop(step);
+            changes |= effects.of(step).changesSharedState() && !hasOwnStaticFields(step);
         }
         boolean sharedChanges = changes;
         this.uses = StateUse.of(needed, step -> functionsOf(step, sharedChanges));
@@ -127,9 +125,9 @@ public final class StateRule {
                 .toList();
     }
 
-    private boolean isOfHadoop(Step step) {
+    private boolean hasOwnStaticFields(Step step) {
         for (Class<?> type : effects.of(step).mappersAndReducers()) {
-            if (type.getName().startsWith(HADOOP)) {
+            if (RawSteps.WithOwnStaticFields.class.isAssignableFrom(type)) {
                 return true;
             }
         }
@@ -139,7 +137,7 @@ public final class StateRule {
     /** Those worth reading. The step that finishes an aggregate has the same functions as the one that starts it. */
     private List<Object> functionsOf(Step step, boolean sharedChanges) {
         Effects own = effects.of(step);
-        if (!own.callsUser() || Layouts.isStart(step) || isOfHadoop(step)) {
+        if (!own.callsUser() || Layouts.isStart(step) || hasOwnStaticFields(step)) {
             return List.of();
         }
         boolean mayKeep = (sharedChanges && own.shared().isPresent()) || own.may(Effect.READ_COUNTER);
@@ -166,7 +164,7 @@ public final class StateRule {
     }
 
     private void findScratch(Step step) {
-        if (isOfHadoop(step)) {
+        if (hasOwnStaticFields(step)) {
             return;
         }
         Effects own = effects.withCallbacks(step);
