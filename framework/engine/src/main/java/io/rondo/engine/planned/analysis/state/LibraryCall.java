@@ -128,6 +128,7 @@ final class LibraryCall {
             set(first, Traced.NOTHING.from(site.within(arguments.subList(1, arguments.size()))));
         }
         noteBuffersAndScratch(first);
+        noteDraws();
         Traced result = Traced.of(site.made).from(site.within(arguments));
         Traced elements = result;
         for (HeapObject object : first.objects()) {
@@ -170,6 +171,27 @@ final class LibraryCall {
         }
         update(destination, site.within(List.of(source)));
         return Traced.NOTHING;
+    }
+
+    /** A draw changes a generator, also as an argument of {@code shuffle}, and a new seed makes it forget. */
+    private void noteDraws() {
+        for (int i = 0; i < arguments.size() && !name.equals("<init>"); i++) {
+            Traced argument = arguments.get(i);
+            Class<?> declared = i == 0 && !isStatic ? type : null;
+            if (argument.lasts()
+                    && argument.objects().stream()
+                            .anyMatch(object -> SeededGenerators.mayBeSeeded(
+                                    object.type == null ? declared : object.type, site.function.function()))) {
+                if (name.equals("setSeed")) {
+                    set(argument, Traced.NOTHING.from(site.within(arguments.subList(1, arguments.size()))));
+                } else {
+                    update(argument, site.within(arguments));
+                }
+                if (name.equals("nextBytes")) {
+                    update(arguments.get(1), site.within(List.of(argument)));
+                }
+            }
+        }
     }
 
     private void noteBuffersAndScratch(Traced first) {
