@@ -201,7 +201,8 @@ class OtherThreadsTest {
 
     private static TestJob job(String line) throws Exception {
         Path input = Files.writeString(directory.resolve("in-" + line), line + "\n");
-        return TestJob.of(Workshop.class, input, directory.resolve("out-" + line));
+        return TestJob.of(Workshop.class, input, directory.resolve("out-" + line))
+                .setting("rondo.accept", "emitted-elsewhere"); // the planner would refuse all ways at once
     }
 
     @ParameterizedTest
