@@ -64,7 +64,7 @@ public final class StreamCommand extends Command {
                         .argName("key=value")
                         .desc("a setting of Rondo or Hadoop; commands find a.b in the variable a_b")
                         .build())
-                .addOption(option("quiet", null, "print nothing but errors"));
+                .addOption(option("quiet", null, "print nothing but errors and warnings"));
     }
 
     @Override

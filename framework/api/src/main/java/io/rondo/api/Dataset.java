@@ -108,7 +108,8 @@ public interface Dataset<K, V> extends Shuffled<K, V>, RowWriting<K, V> {
 
     /**
      * Declares that each task may have its own copy of the state of the step before this call: {@code
-     * rows.filter(seen::add).perTask()}. The step then keeps its many tasks. This does not cover a static field.
+     * rows.filter(seen::add).perTask()}. The step then keeps its many tasks. This does not cover a static field,
+     * unless that is a concurrent map or an atomic.
      */
     Dataset<K, V> perTask();
 

@@ -130,8 +130,8 @@ public final class RunningAttempt extends AttemptState {
     }
 
     @Override
-    protected void warnAfterEnd(String warning) {
-        super.warnAfterEnd(warning);
+    protected void lostRecord(String warning) {
+        super.lostRecord(warning);
         reports.accept(new Report.LateRecord(id, warning));
     }
 

@@ -9,6 +9,7 @@ import io.rondo.engine.executed.attempt.AttemptHost;
 import io.rondo.engine.executed.attempt.AttemptJob;
 import io.rondo.engine.executed.attempt.AttemptTask;
 import io.rondo.engine.executed.attempt.TaskAttempt;
+import io.rondo.engine.executed.attempt.Turn;
 import io.rondo.engine.executed.attempt.UserCode;
 import io.rondo.engine.executed.resources.AttemptTimer.Work;
 import io.rondo.engine.executed.resources.WorkerMemory;
@@ -16,6 +17,7 @@ import io.rondo.engine.executed.segment.MapOutput;
 import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.shuffle.MapOutputBuilder;
 import io.rondo.engine.executed.task.Driver;
+import io.rondo.engine.planned.job.StepsInTurns;
 import io.rondo.engine.planned.listing.ReplacedInput;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
@@ -67,14 +69,18 @@ final class WorkerAttempt implements AttemptHost {
             JobCode code,
             TaskClasses.Lease classes,
             AttemptServices services,
-            HeapGate.Pass pass) {
+            HeapGate.Pass pass)
+            throws InterruptedException {
         this.attempt = attempt;
         this.pass = pass;
         this.id = attempt.id();
         this.code = code;
         this.classes = classes;
         this.services = services;
-        this.graph = code.graph(classes.loader());
+        try (Turn turn = new Turn(StepsInTurns.occurIn(code.submission().settings()), classes.loader(), attempt)) {
+            turn.take();
+            this.graph = code.graph(classes.loader());
+        }
         this.numbers = new StageNumbers(graph);
         this.stage = numbers.stage(id.stage());
         this.keys = new KeyFrequencies(graph, stage);

@@ -38,6 +38,7 @@ class StaticScratchTest {
 
         @Override
         public void define(Plan plan, Args args) {
+            String own = reversed(args.get(2).repeat(10_000)); // each task does this too
             Dataset<Long, String> lines = plan.read(Text.lines(args.get(0)));
             Dataset<Long, String> mapped = lines.map(Reversed::reversed);
             Dataset<?, String> words =
@@ -52,6 +53,7 @@ class StaticScratchTest {
                                     line -> line,
                                     Reversed::reversed,
                                     (line, same) -> reversed(line));
+                        case "define" -> mapped.filter(word -> own.startsWith("enifed"));
                         default -> mapped;
                     };
             words.groupBy(word -> word).reducers(1).count().write(Text.table(args.get(1)));
@@ -59,7 +61,7 @@ class StaticScratchTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"undeclared", "stateless", "perTask", "join"})
+    @ValueSource(strings = {"undeclared", "stateless", "perTask", "join", "define"})
     void eachTaskHasItToItself(String form, MiniCluster cluster) throws Exception {
         Path input = Files.write(directory.resolve("in"), Collections.nCopies(LINES, "stressed"));
         cluster.run(TestJob.of(Reversed.class, input, directory.resolve("out"), form)

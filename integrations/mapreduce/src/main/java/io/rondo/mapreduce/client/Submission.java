@@ -200,7 +200,7 @@ final class Submission {
                 needs.requireProperties(options.propertiesLackedHere());
             }
             options.addTo(translated, sharesClasses);
-            TaskVariables.lack(conf, session.embedded() ? System.getenv().keySet() : Set.of())
+            TaskVariables.lack(conf, session.embedded() ? System.getenv() : Map.of())
                     .ifPresent(
                             needs.readsVariables()
                                     ? lack -> Warnings.refuse(Finding.TASKS_LACK_VALUE, lack)

@@ -2,8 +2,9 @@ package io.rondo.mapreduce.client;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.apache.hadoop.conf.Configuration;
@@ -15,7 +16,7 @@ import org.apache.hadoop.mapreduce.MRJobConfig;
  */
 final class TaskVariables {
     private static final String OF_BOTH = "mapred.child.env";
-    private static final Pattern NAME_IN_LIST = Pattern.compile("(?:^|,)\\s*([A-Za-z_]\\w*)=");
+    private static final Pattern IN_LIST = Pattern.compile("(?:^|,)\\s*([A-Za-z_]\\w*)=([^,]*)");
 
     /** Most sites set it, only so that YARN finds Hadoop's jars. */
     private static final String FOR_YARN = "HADOOP_MAPRED_HOME";
@@ -25,9 +26,9 @@ final class TaskVariables {
     /**
      * Names no value, which may be a secret.
      *
-     * @param inherited the names of the variables that tasks have anyway
+     * @param inherited the variables that tasks have anyway
      */
-    static Optional<String> lack(Configuration conf, Set<String> inherited) {
+    static Optional<String> lack(Configuration conf, Map<String, String> inherited) {
         List<String> lost = new ArrayList<>();
         if (conf.get("stream.map.streamprocessor") == null) {
             lost.addAll(described(conf, MRJobConfig.MAP_ENV, inherited));
@@ -42,12 +43,13 @@ final class TaskVariables {
                         + ". Pass the values as properties with -D, or set them where the tasks' JVM starts.");
     }
 
-    private static List<String> described(Configuration conf, String key, Set<String> inherited) {
+    private static List<String> described(Configuration conf, String key, Map<String, String> inherited) {
         String list = conf.getRaw(key) == null && conf.getRaw(OF_BOTH) != null ? OF_BOTH : key;
-        Set<String> names = new TreeSet<>(conf.getPropsWithPrefix(key + ".").keySet());
-        NAME_IN_LIST.matcher(conf.get(list, "")).results().forEach(name -> names.add(name.group(1)));
-        names.remove(FOR_YARN);
-        names.removeAll(inherited);
-        return names.stream().map(name -> name + " of " + list).toList();
+        Map<String, String> variables = new TreeMap<>();
+        IN_LIST.matcher(conf.get(list, "")).results().forEach(one -> variables.put(one.group(1), one.group(2)));
+        variables.putAll(conf.getPropsWithPrefix(key + "."));
+        variables.remove(FOR_YARN);
+        variables.entrySet().removeAll(inherited.entrySet());
+        return variables.keySet().stream().map(name -> name + " of " + list).toList();
     }
 }

@@ -123,7 +123,7 @@ public final class Warnings {
     }
 
     /** What {@code rondo.fail-on-warning} makes of warnings. */
-    public static RondoException failure(String warnings) {
+    private static RondoException failure(String warnings) {
         return RondoException.user(
                 ErrorCode.WARNING.text(),
                 "--fail-on-warning has stopped the job, and no output or position has changed." + ADVICE + warnings);

@@ -2,6 +2,7 @@ package io.rondo.testing.graph;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.disk.Disk;
+import io.rondo.base.error.Finding;
 import io.rondo.testing.graph.Expected.Found;
 import io.rondo.testing.graph.RandomGraph.Scale;
 import java.nio.file.Path;
@@ -115,6 +116,8 @@ public final class Trial {
         return failure != null
                 && (failure instanceof IllegalPlan
                         || String.valueOf(failure.getMessage()).contains(IllegalPlan.class.getSimpleName())
+                        || String.valueOf(failure.getMessage())
+                                .contains("--accept " + Finding.IGNORED_COMPARISON.code())
                         || isRefusal(failure.getCause()));
     }
 }

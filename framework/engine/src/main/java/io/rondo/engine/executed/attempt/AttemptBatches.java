@@ -16,10 +16,12 @@ final class AttemptBatches implements BatchHost {
     private final AttemptJob job;
     private final AttemptHost host;
     private final ShuffleInputs shuffles;
+    private final Turn turn;
     private long offered;
     private long groups;
 
-    AttemptBatches(AttemptState attempt, AttemptJob job, AttemptHost host, ShuffleInputs shuffles) {
+    AttemptBatches(AttemptState attempt, AttemptJob job, AttemptHost host, ShuffleInputs shuffles, Turn turn) {
+        this.turn = turn;
         this.attempt = attempt;
         this.job = job;
         this.host = host;
@@ -90,7 +92,12 @@ final class AttemptBatches implements BatchHost {
 
     @Override
     public <T> T shared(int number, Class<T> type, Load<T> load) throws Exception {
-        return job.shared().tables().get(number, type, load, attempt::checkCancelled);
+        boolean hadTurn = turn.giveUp(); // a sender of the table may be waiting for it
+        T table = job.shared().tables().get(number, type, load, attempt::checkCancelled);
+        if (hadTurn) {
+            turn.take();
+        }
+        return table;
     }
 
     @Override

@@ -204,16 +204,15 @@ public class AttemptState {
             warned |= warns;
         }
         if (warns) {
-            warnAfterEnd(
-                    "The thread " + Excerpt.shortened(Thread.currentThread().getName(), MAX_THREAD_NAME)
-                            + " emitted a record after its task had ended, so that record is lost. Wait for your threads in cleanup,"
-                            + " and emit their results there.");
+            lostRecord("The thread " + Excerpt.shortened(Thread.currentThread().getName(), MAX_THREAD_NAME)
+                    + " emitted a record after its task had ended, so that record is lost. Wait for your threads in cleanup,"
+                    + " and emit their results there.");
         }
         throw refusal;
     }
 
-    /** Fails the job for a record that has come after the attempt's success, or warns if the job has committed. Called at most once, on any thread. */
-    protected void warnAfterEnd(String warning) {
+    /** Tells of a record that has come after the attempt's success. The engine fails the job unless it has committed. Called at most once, on any thread. */
+    protected void lostRecord(String warning) {
         Warnings.give(warning);
     }
 

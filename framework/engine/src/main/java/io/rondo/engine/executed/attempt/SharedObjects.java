@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 
 /** The tables and other objects that the attempts of a job share in one process. Closed when the job is over. Thread-safe. */
 public final class SharedObjects implements Closeable {
@@ -19,8 +18,6 @@ public final class SharedObjects implements Closeable {
 
     private final BroadcastTables tables = new BroadcastTables();
     private final TaskStreams streams = TaskStreams.ofNewJob();
-
-    private final Semaphore turn = new Semaphore(1, true);
 
     /** By the names that a program gives, and by the classes of an integration. */
     private final Map<Object, Object> objects = new ConcurrentHashMap<>();
@@ -47,11 +44,6 @@ public final class SharedObjects implements Closeable {
         return tables;
     }
 
-    /** See {@link Turn}. */
-    Semaphore turn() {
-        return turn;
-    }
-
     TaskStreams streams() {
         return streams;
     }
@@ -73,7 +65,7 @@ public final class SharedObjects implements Closeable {
      */
     <T, E extends Exception> T get(Object key, Maker<T, E> maker, AttemptState caller) throws E, InterruptedException {
         Making own = new Making(Thread.currentThread(), caller);
-        if (awaitTurn(key, own)) {
+        if (awaitMaker(key, own)) {
             try {
                 make(key, maker);
             } finally {
@@ -87,7 +79,7 @@ public final class SharedObjects implements Closeable {
     }
 
     /** Returns false once the object is there, and true if the caller has to make it. */
-    private boolean awaitTurn(Object key, Making own) throws InterruptedException {
+    private boolean awaitMaker(Object key, Making own) throws InterruptedException {
         synchronized (unfinished) {
             try {
                 awaited.put(own.thread(), key);

@@ -90,12 +90,11 @@ public final class TaskAttempt implements TaskHost, Closeable {
         this.stage = task.stage();
         this.head = graph.head(stage, task.index());
         this.turn = new Turn(
-                StepsInTurns.occurFrom(head.id(), graph.physical(), job.settings())
-                        ? job.shared().turn()
-                        : null,
+                StepsInTurns.occurFrom(head.id(), graph.physical(), job.settings()),
+                Thread.currentThread().getContextClassLoader(),
                 attempt);
         this.shuffles = new ShuffleInputs(this, graph, stage, host, turn);
-        this.batchHost = new AttemptBatches(attempt, job, host, shuffles);
+        this.batchHost = new AttemptBatches(attempt, job, host, shuffles, turn);
         this.context = new AttemptContext(attempt, task, job, host);
         this.limit = RecordLimits.use(job.settings());
         this.warnings = Warnings.watchTask(job.settings());

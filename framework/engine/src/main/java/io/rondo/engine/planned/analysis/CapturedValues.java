@@ -248,9 +248,9 @@ public final class CapturedValues {
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             Object name = entry.getKey();
             if (stride == 1 || isSampled(name, stride)) {
+                // Such a map has all variables or properties of its process, of which the steps use only some.
                 if ("PATH".equals(name) || "java.version".equals(name)) {
-                    slot.excuse(); // it has all variables or properties of its process, and the steps may ask for
-                    // none that differs
+                    slot.excuse();
                 }
                 sum += visit(name, slot, key, share / 2);
                 sum += visit(

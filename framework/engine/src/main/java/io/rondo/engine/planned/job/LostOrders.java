@@ -67,7 +67,7 @@ final class LostOrders {
             if (!used.get(order.sort.id())) {
                 Warnings.refuse(
                         Finding.LOST_ORDER,
-                        loss(order)
+                        "A second sort does not keep the order of " + order.sort.shown()
                                 + " among ties, so limit would take any of them. Sort once, by both, with orderBy.");
             }
         }
@@ -93,13 +93,16 @@ final class LostOrders {
     private Order after(Step step, Order order) {
         Action action = step.action();
         if (action instanceof Action.Gather gather) {
+            boolean replaces = order != null && !order.selects && order.lostAt == null;
             if (gather.format().totalOrder()) {
-                boolean replaces = order != null && !order.selects && order.lostAt == null;
                 return takesTasksInTurn(step)
                         ? inTurn(step, order)
                         : new Order(step, false, null, replaces ? order.lost(step) : null);
             } else if (SELECTIONS.contains(step.verb())
                     && gather.format().keys().fixedLength() == 0) {
+                if (replaces && step.verb().equals("limit")) { // which does the work of the sort before it
+                    replacedBeforeLimit.add(order.lost(step));
+                }
                 return new Order(step, true, null);
             }
         }

@@ -46,6 +46,11 @@ public final class StepsInTurns {
                 .anyMatch(type -> KnownClasses.isOfUser(type.type()));
     }
 
+    /** Whether the job has such steps. Its {@code define} may then use their objects too. */
+    public static boolean occurIn(Map<String, String> settings) {
+        return settings.containsKey(SETTING);
+    }
+
     /** Whether a task that begins with this node runs one of the steps. */
     public static boolean occurFrom(int head, PhysicalPlan plan, Map<String, String> settings) {
         String ids = settings.get(SETTING);

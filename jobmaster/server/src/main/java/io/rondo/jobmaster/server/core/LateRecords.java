@@ -1,6 +1,7 @@
 package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.Finding;
 import io.rondo.engine.recorded.CountedWarnings;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
@@ -29,7 +30,7 @@ final class LateRecords {
     static Failure failure(Report.LateRecord late) {
         return new Failure(
                 ErrorKind.USER.name(),
-                "emitted-elsewhere",
+                Finding.EMITTED_ELSEWHERE.code(),
                 late.warning(),
                 "",
                 late.attempt().toString(),
