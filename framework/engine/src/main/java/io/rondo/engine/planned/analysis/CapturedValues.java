@@ -179,6 +179,9 @@ public final class CapturedValues {
         if (value == null) {
             return 0;
         } else if (isSimple(value)) {
+            if (value instanceof String text && isInOwnTemporaryDirectory(text)) {
+                slot.excuse();
+            }
             return add(slot, key, hashOfSimple(value));
         }
         long sum = add(slot, key, PRESENT);
@@ -312,6 +315,12 @@ public final class CapturedValues {
         bits = (bits ^ (bits >>> 30)) * 0xBF58476D1CE4E5B9L;
         bits = (bits ^ (bits >>> 27)) * 0x94D049BB133111EBL;
         return bits ^ (bits >>> 31);
+    }
+
+    /** A worker gives each task process such a directory. */
+    private static boolean isInOwnTemporaryDirectory(String text) {
+        String directory = System.getProperty("java.io.tmpdir");
+        return text.startsWith(directory) && !directory.equals("/tmp");
     }
 
     private static boolean isSimple(Object value) {

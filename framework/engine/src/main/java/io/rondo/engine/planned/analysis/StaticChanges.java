@@ -29,9 +29,28 @@ final class StaticChanges {
     }
 
     void add(Callee method, AbstractInsnNode instruction, Field field) {
-        if (own.has(field.getDeclaringClass())) {
+        if (own.has(field.getDeclaringClass()) && !isLoopOfInitialiser(method)) {
             accesses.add(new Access(method, instruction, field));
         }
+    }
+
+    /** Whether it is the lambda of a {@code forEach} in its class's initialiser, which has ended before any step runs. */
+    private boolean isLoopOfInitialiser(Callee method) {
+        Callee initialiser =
+                method.is(Opcodes.ACC_SYNTHETIC) ? calls.declared(method.owner(), CallGraph.INITIALISER, "()V") : null;
+        if (initialiser != null) {
+            for (AbstractInsnNode instruction : initialiser.code().instructions) {
+                LambdaBody body = LambdaBody.madeBy(method.owner(), instruction);
+                if (body != null && body.call().name.equals(method.code().name)) {
+                    AbstractInsnNode next = instruction.getNext();
+                    while (next.getOpcode() < 0) { // a label or a line's number
+                        next = next.getNext();
+                    }
+                    return next instanceof MethodInsnNode call && call.name.startsWith("forEach");
+                }
+            }
+        }
+        return false;
     }
 
     /** Adds a call that returns the object of a static field, as a singleton's getter does. */

@@ -24,7 +24,8 @@ import java.util.WeakHashMap;
 public final class CaptureCheck {
     private static final String ADVICE =
             " Each task runs define and the classes' initialisers again, and does not run main."
-                    + " Take the time from plan.startTime(), give a random value a fixed seed, and pass anything else as an argument.";
+                    + " Take the time from plan.startTime(), give a random value a fixed seed, sort what comes from a Set.of or Map.of,"
+                    + " and pass anything else as an argument.";
 
     private final Captures client;
 

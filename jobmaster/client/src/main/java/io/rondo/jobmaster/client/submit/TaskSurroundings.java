@@ -60,17 +60,25 @@ public final class TaskSurroundings {
                     .forEach(name -> addIfHere(Kind.PROPERTY, name, call));
         }
         for (Call call : calls.ofFiles()) {
-            call.literal().map(List::of).orElseGet(this::otherArguments).stream()
+            call.literal().map(List::of).orElseGet(this::otherPaths).stream()
                     .filter(path -> !new File(path).isAbsolute())
                     .forEach(path -> addIfHere(Kind.RELATIVE_PATH, path, call));
         }
+    }
+
+    /** A path that the call does not show is an argument, or a text of the code that names a file, as a parameter's default does. */
+    private List<String> otherPaths() {
+        List<String> paths = new ArrayList<>(job.code().literals());
+        paths.removeIf(text -> !new File(text).isFile());
+        paths.addAll(values());
+        return withoutFilesOfJob(paths);
     }
 
     /** A name that the call does not show, as in a helper or in {@code getenv().get("DAY")}, is a text of the code or an argument. */
     private List<String> namesOf(Call call) {
         List<String> names = new ArrayList<>(call.literal().map(List::of).orElseGet(job.code()::literals));
         if (call.literal().isEmpty()) {
-            names.addAll(otherArguments());
+            names.addAll(withoutFilesOfJob(values()));
         }
         names.removeIf(OF_PLATFORM.asMatchPredicate());
         return names;
@@ -87,11 +95,16 @@ public final class TaskSurroundings {
         uses.putIfAbsent(kind + " " + name, new Use(kind, name, call.place(), digest));
     }
 
-    /** The values of the arguments and settings that name no input, output or side file, since those reach the tasks. */
-    private List<String> otherArguments() {
+    /** Those of the arguments and settings. */
+    private List<String> values() {
         List<String> values = new ArrayList<>(request.arguments());
         values.replaceAll(word -> word.replaceFirst("^--[^=]+=", ""));
         request.settings().forEach((key, value) -> values.add(key.startsWith("rondo.") ? "" : value));
+        return values;
+    }
+
+    /** Removes the inputs, outputs and side files, since those reach the tasks. */
+    private List<String> withoutFilesOfJob(List<String> values) {
         job.plan().inputs().forEach(input -> values.removeAll(input.paths()));
         values.removeAll(job.plan().outputPaths());
         request.files()

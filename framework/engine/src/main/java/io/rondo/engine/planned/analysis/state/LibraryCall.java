@@ -4,6 +4,7 @@ import io.rondo.engine.planned.analysis.code.KnownClasses;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Calendar;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
@@ -19,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.regex.Pattern;
+import java.util.zip.Checksum;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.MethodInsnNode;
 
@@ -129,6 +131,7 @@ final class LibraryCall {
         }
         noteBuffersAndScratch(first);
         noteDraws();
+        noteRunningValue(first);
         Traced result = Traced.of(site.made).from(site.within(arguments));
         Traced elements = result;
         for (HeapObject object : first.objects()) {
@@ -190,6 +193,19 @@ final class LibraryCall {
                 if (name.equals("nextBytes")) {
                     update(arguments.get(1), site.within(List.of(argument)));
                 }
+            }
+        }
+    }
+
+    /** A calendar and a checksum go on from their earlier value, unless they are set first. */
+    private void noteRunningValue(Traced first) {
+        if (!isStatic
+                && first.lasts()
+                && (Calendar.class.isAssignableFrom(type) || Checksum.class.isAssignableFrom(type))) {
+            if (name.matches("add|roll|update")) {
+                update(first, site.within(arguments));
+            } else if (name.matches("set|setTime(InMillis)?|clear|reset")) {
+                set(first, Traced.NOTHING.from(site.within(arguments.subList(1, arguments.size()))));
             }
         }
     }
