@@ -149,6 +149,15 @@ class SurroundingsTest {
         }
     }
 
+    static final class PathByDefault implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            words(plan)
+                    .filter(word -> new File(TaskContext.current().settings().getOrDefault("list", "pom.xml")).exists())
+                    .write(Text.values(args.get(0)));
+        }
+    }
+
     static final class Careless implements Program {
         @Override
         public void define(Plan plan, Args args) {
@@ -296,6 +305,7 @@ class SurroundingsTest {
     void aFileOfTheWorkingDirectoryIsFound() {
         assertUses(new RelativePath(), "RELATIVE_PATH pom.xml");
         assertUses(new PathInArgument(), "RELATIVE_PATH src");
+        assertUses(new PathByDefault(), "RELATIVE_PATH pom.xml", "RELATIVE_PATH src");
     }
 
     @Test
