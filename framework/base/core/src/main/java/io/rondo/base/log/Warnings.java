@@ -48,7 +48,7 @@ public final class Warnings {
         if (watch == null || !watch.accepts.contains(finding)) {
             throw finding.error(message);
         }
-        if (watch.met.add(finding) || !watch.isOfTask()) {
+        if (watch.met.add(finding) || !watch.ofTask) {
             notice("Accepted " + finding.code() + ": " + message);
         }
     }
@@ -137,18 +137,18 @@ public final class Warnings {
 
     /** Watches for a job with these settings. */
     public static Watch watch(Map<String, String> settings) {
-        return new Watch(failsOnWarning(settings), accepted(settings), new LinkedHashSet<>());
+        return new Watch(failsOnWarning(settings), accepted(settings), false);
     }
 
     /** Takes the warnings away from the thread's watch, and never fails on them. What that watch accepts stays accepted. */
     public static Watch watch() {
         Watch outer = WATCH.get();
-        return new Watch(false, outer == null ? Set.of() : outer.accepts, new LinkedHashSet<>());
+        return new Watch(false, outer == null ? Set.of() : outer.accepts, false);
     }
 
     /** The watch of a task. It sorts the warnings by their texts, since lent threads give them in any order. */
     public static Watch watchTask(Map<String, String> settings) {
-        return new Watch(failsOnWarning(settings), accepted(settings), new TreeSet<>());
+        return new Watch(failsOnWarning(settings), accepted(settings), true);
     }
 
     private static boolean failsOnWarning(Map<String, String> settings) {
@@ -166,6 +166,7 @@ public final class Warnings {
     /** Notes the warnings of the thread that made it, until that thread closes it. */
     public static final class Watch implements AutoCloseable {
         private final boolean fails;
+        private final boolean ofTask;
         private final Set<Finding> accepts;
         private final Set<Finding> met = ConcurrentHashMap.newKeySet();
         private final Watch outer;
@@ -174,16 +175,13 @@ public final class Warnings {
         /** Guarded by this watch. */
         private final Set<String> given;
 
-        private Watch(boolean fails, Set<Finding> accepts, Set<String> given) {
+        private Watch(boolean fails, Set<Finding> accepts, boolean ofTask) {
             this.fails = fails;
             this.accepts = accepts;
-            this.given = given;
+            this.ofTask = ofTask;
+            this.given = ofTask ? new TreeSet<>() : new LinkedHashSet<>();
             this.outer = WATCH.get();
             WATCH.set(this);
-        }
-
-        private boolean isOfTask() {
-            return given instanceof NavigableSet;
         }
 
         /** The accepted findings that the watched threads have met. */
