@@ -196,7 +196,13 @@ class HadoopMainTest {
         assertEquals("2 jobs\n", ended.out(), ended.errors());
         assertEquals(0, ended.exit());
         assertEquals("WORDXx\n", Files.readString(directory.resolve("second/part-m-00000")));
-        assertFalse(ended.errors().contains("Notice:"), ended.errors());
+        assertEquals(
+                List.of(
+                        "Notice: The job's tasks run one at a time, as on Hadoop's local runner, since mapreduce.rondo.shared-classes is set."),
+                ended.errors()
+                        .lines()
+                        .filter(line -> line.startsWith("Notice:"))
+                        .toList());
     }
 
     @Test
