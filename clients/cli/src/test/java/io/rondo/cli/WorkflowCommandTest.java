@@ -106,6 +106,7 @@ class WorkflowCommandTest {
         return List.of(
                 "--json",
                 "-Dword=hello",
+                "--accept=define-differs", // the second job reads what the first has counted
                 "--files",
                 directory + "/name",
                 option,

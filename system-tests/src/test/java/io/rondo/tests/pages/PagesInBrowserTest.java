@@ -289,8 +289,9 @@ class PagesInBrowserTest {
     @Order(4)
     void aRunningJobIsFollowedToItsEndWithoutLosingTheFocus(@TempDir Path directory) throws IOException {
         Path gate = directory.resolve("gate");
-        String job = cluster.submit(
-                TestJob.of(ShownJobs.Eventful.class, "rondo:/sessions").setting("gate", gate));
+        String job = cluster.submit(TestJob.of(ShownJobs.Eventful.class, "rondo:/sessions")
+                .setting("gate", gate)
+                .setting("rondo.speculation", true));
         browser.open(site + "/jobs/" + job);
         browser.evaluate("document.querySelector('#timeline h2 a').focus()");
         browser.await("#timeline rect.speculative");
