@@ -173,7 +173,14 @@ class ReusedIdsTest {
 
     @Test
     void aLoadWhoseRowsAreAllSetAsideHasNoneToLose() throws Exception {
-        target = List.of(directory + "/out", "--type", "n=Long", "--rejects", directory + "/rejects");
+        target = List.of(
+                directory + "/out",
+                "--type",
+                "n=Long",
+                "--rejects",
+                directory + "/rejects",
+                "--accept",
+                "input-all-bad");
         loads("id,n\n1,many\n", ID, "fail");
         isRetry("id,n\n1,many\n", ID);
     }
