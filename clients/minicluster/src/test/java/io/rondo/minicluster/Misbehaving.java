@@ -123,7 +123,7 @@ public final class Misbehaving implements Program {
             out = emitter;
             reach(Where.MAP);
             if (isAt(Where.OWN_THREAD)) {
-                Thread own = threadOf(this::misbehaveUncaught);
+                Thread own = new Thread(this::misbehaveUncaught, THREAD);
                 own.start();
                 own.join();
             }
@@ -133,11 +133,6 @@ public final class Misbehaving implements Program {
             if (interrupted && !Thread.currentThread().isInterrupted()) {
                 throw new IllegalStateException("Rondo has swallowed the mapper's own interrupt");
             }
-        }
-
-        /** Stands for a library, whose threads the planner does not see. */
-        private static Thread threadOf(Runnable work) {
-            return new Thread(work, THREAD);
         }
 
         /** The thread dies of what it throws, which ends a task process only if it is an {@code OutOfMemoryError}. */

@@ -114,6 +114,7 @@ class MisbehavingCodeTest {
         Job job = rondo.job(Misbehaving.class, "file:" + directory.resolve("in"), "file:" + out, next.name())
                 .setting("where", where.name())
                 .setting("how", how.name())
+                .accept("emitted-elsewhere") // or the planner would refuse each cell
                 .submit();
         String cell = where + " " + how + " " + next;
         Optional<String> cause = cause(where, how);
@@ -167,12 +168,7 @@ class MisbehavingCodeTest {
                     Conditions.until("the reduce runs", () -> Files.exists(gates.resolve("reducing")));
                     out.emit(n, n);
                 };
-                start(late);
-            }
-
-            /** Stands for a library, whose threads the planner does not see. */
-            private static void start(Runnable work) {
-                new Thread(work, Misbehaving.THREAD).start();
+                new Thread(late, Misbehaving.THREAD).start();
             }
         }
 
@@ -195,7 +191,10 @@ class MisbehavingCodeTest {
     private void checkLateThread(Rondo rondo) throws Exception {
         Path gates = Files.createDirectory(directory.resolve("gates"));
         JobFailed failure = assertThrows(
-                JobFailed.class, rondo.job(LateThread.class, gates.toString()).submit()::await);
+                JobFailed.class,
+                rondo.job(LateThread.class, gates.toString())
+                        .accept("emitted-elsewhere")
+                        .submit()::await);
         assertEquals("emitted-elsewhere", failure.code());
         assertTrue(failure.getMessage().contains("The thread " + Misbehaving.THREAD), failure::getMessage);
         assertFalse(Files.exists(gates.resolve("out")));
