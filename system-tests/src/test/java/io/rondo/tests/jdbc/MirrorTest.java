@@ -524,6 +524,7 @@ class MirrorTest extends ReadDatabases {
                 plan -> plan.createDataset(List.of(entries), Entry.class).write(shop.table("twin", Entry.class, mode));
         return rondo.job(Current.class)
                 .setting("rondo.rejects", directory + "/bad")
+                .accept("input-all-bad")
                 .submit()
                 .await()
                 .counters()
