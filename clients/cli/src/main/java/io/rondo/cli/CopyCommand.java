@@ -157,7 +157,7 @@ public final class CopyCommand extends Command {
                     for (Map.Entry<String, String> setting : ofJob.entrySet()) {
                         jobs = jobs.setting(setting.getKey(), setting.getValue());
                     }
-                    return compare(comparison(given, engine, line), jobs, reporting, line);
+                    return compare(comparison(given, engine), jobs, reporting, line);
                 }
                 if (line.hasOption("rising") && !line.hasOption("dry-run") && isFirstRunPending(given, engine)) {
                     // Only its recovery shows whether the target's tables are this mirror's.
@@ -263,7 +263,7 @@ public final class CopyCommand extends Command {
         };
     }
 
-    private static Comparison comparison(CopyArguments given, Engine engine, CommandLine line) {
+    private static Comparison comparison(CopyArguments given, Engine engine) {
         JobStorages.Use files = JobStorages.use(engine::storage);
         try (files;
                 Warnings.Watch warnings = Warnings.watch(engine.settings().jobSettings())) {

@@ -133,6 +133,7 @@ final class Leanings implements Workflow {
     }
 
     static final class LoadTime extends OneRow {
+        @SuppressWarnings("TimeInStaticInitializer") // as a careless program has it
         private static final Instant NOW = Instant.now();
 
         @Override

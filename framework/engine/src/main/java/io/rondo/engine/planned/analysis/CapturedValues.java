@@ -167,7 +167,7 @@ public final class CapturedValues {
                 }
             }
         }
-        return parts;
+        return Collections.unmodifiableList(parts);
     }
 
     /**
@@ -330,6 +330,7 @@ public final class CapturedValues {
                         && (value instanceof Date || value instanceof Key || ImmutableTypes.isImmutable(value)));
     }
 
+    @SuppressWarnings("JavaUtilDate") // a program may capture one
     private static long hashOfSimple(Object value) {
         if (value instanceof String || value instanceof Number) {
             return value.hashCode();

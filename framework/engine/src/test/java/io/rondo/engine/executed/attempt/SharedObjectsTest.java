@@ -59,11 +59,11 @@ class SharedObjectsTest {
         AttemptState waiter = new AttemptState();
         Future<String> waiting = threads.submit(() -> shared.get("model", () -> "second", waiter));
         while (waiter.steps() < 1) {
-            Thread.yield();
+            Thread.onSpinWait();
         }
         maker.checkCancelled();
         while (waiter.steps() < 2) {
-            Thread.yield();
+            Thread.onSpinWait();
         }
         never.complete("first");
         assertEquals("first", waiting.get());

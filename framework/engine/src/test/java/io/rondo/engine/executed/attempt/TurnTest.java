@@ -24,11 +24,11 @@ class TurnTest {
             ofOtherClasses.take();
             new Thread(waiting).start();
             while (waiter.steps() < 1) {
-                Thread.yield();
+                Thread.onSpinWait();
             }
             holder.checkCancelled();
             while (waiter.steps() < 2) {
-                Thread.yield();
+                Thread.onSpinWait();
             }
             assertFalse(waiting.isDone());
         }
