@@ -135,6 +135,17 @@ class JobSurroundingsTest {
         }
     }
 
+    static final class WithScratch implements Program {
+        static final String SCRATCH = System.getProperty("java.io.tmpdir") + "/scratch";
+
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.createDataset(List.of(1), Integer.class)
+                    .map(any -> Path.of(SCRATCH).getFileName().toString())
+                    .write(Text.values(args.get(0)));
+        }
+    }
+
     private static String rowOf(Jobs jobs, Class<? extends Program> program) throws Exception {
         Path output = directory.resolve("out-" + ++count);
         jobs.run(program, "file:" + output);
@@ -182,6 +193,11 @@ class JobSurroundingsTest {
         assertEquals("define-differs", refusal.code());
         assertTrue(refusal.getMessage().contains("OfMain.minimum"), refusal.getMessage());
         assertEquals("2", rowOf(rondo.setting("rondo.accept", "define-differs"), OfMain.class));
+    }
+
+    @Test
+    void aTaskMayHaveItsOwnTemporaryDirectory() throws Exception {
+        assertEquals("scratch", rowOf(rondo, WithScratch.class));
     }
 
     @Test

@@ -13,8 +13,12 @@ import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Text;
 import io.rondo.base.error.RondoException;
+import java.io.File;
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Calendar;
 import java.util.Collections;
 import java.util.Date;
 import java.util.HashMap;
@@ -31,6 +35,7 @@ import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.MediaType;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -118,12 +123,21 @@ class CapturedValuesTest {
         assertEquals(List.of(), observed.warnings());
     }
 
+    private static Calendar calendar(long time) {
+        return new Calendar.Builder().setInstant(time).build();
+    }
+
     static Stream<Function<Long, Object>> plainValues() {
         return Stream.of(
                 tick -> tick,
                 tick -> "at " + tick,
                 Instant::ofEpochSecond,
                 Date::new,
+                CapturedValuesTest::calendar,
+                tick -> new File("/batches/" + tick),
+                tick -> Path.of("batches", "at " + tick),
+                tick -> URI.create("urn:batch:" + tick),
+                tick -> MediaType.create("batch", "at" + tick),
                 tick -> new UUID(0, tick),
                 tick -> new long[] {1, tick},
                 tick -> new Stamp[] {new Stamp("a", tick)},
@@ -228,6 +242,31 @@ class CapturedValuesTest {
         assertPasses(plan -> {
             List<Rule> rules = List.of(new Rule("a"));
             return words(plan).filter(word -> rules.get(0).word.equals(word));
+        });
+    }
+
+    @Test
+    void aCalendarThatTheStepSetsMayBeginAtAnyTime() throws Exception {
+        assertPasses(plan -> {
+            Calendar scratch = calendar(TICKS.incrementAndGet());
+            return words(plan).filter(word -> {
+                scratch.setTimeInMillis(word.length());
+                return scratch.get(Calendar.MILLISECOND) == 1;
+            });
+        });
+    }
+
+    @Test
+    void whatBelongsToOneProcessMayDiffer() throws Exception {
+        for (String directory : List.of("java.io.tmpdir", "user.dir")) {
+            assertPasses(plan -> {
+                Path scratch = Path.of(System.getProperty(directory), "scratch-" + TICKS.incrementAndGet());
+                return words(plan).filter(word -> !scratch.endsWith(word));
+            });
+        }
+        assertPasses(plan -> {
+            URI printed = URI.create("urn:" + new Object());
+            return words(plan).filter(word -> !word.equals(printed.getScheme()));
         });
     }
 

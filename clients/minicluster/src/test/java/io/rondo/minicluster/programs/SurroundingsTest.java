@@ -215,6 +215,19 @@ class SurroundingsTest {
         }
     }
 
+    static final class VariableWithAPrefix implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            words(plan)
+                    .filter(word -> word.equals(variable("all") + variable("path")))
+                    .write(Text.values(args.get(0)));
+        }
+
+        static String variable(String name) {
+            return System.getenv("LC_" + name.toUpperCase(Locale.ROOT));
+        }
+    }
+
     static final class OnlyLogged implements Program {
         @Override
         public void define(Plan plan, Args args) {
@@ -267,6 +280,7 @@ class SurroundingsTest {
         assertUses(new VariableInDefine(), "VARIABLE LC_ALL");
         assertUses(new VariableInAnotherClass(), "VARIABLE LC_ALL");
         assertUses(new VariableInAHelper(), "VARIABLE LC_ALL");
+        assertUses(new VariableWithAPrefix(), "VARIABLE LC_ALL");
         String output = output();
         assertUses(
                 new OfLambda(plan -> {

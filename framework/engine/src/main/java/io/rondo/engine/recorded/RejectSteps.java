@@ -57,7 +57,6 @@ final class RejectSteps {
     RejectSteps(PlanRecorder plan, Map<String, String> settings) {
         this.plan = plan;
         this.setsFilesAside = !FailOn.BAD_FILE.isIn(settings);
-
         this.path = settings.getOrDefault(SettingKey.REJECTS.key(), "");
         this.maxRejects = settings.getOrDefault(SettingKey.MAX_REJECTS.key(), "");
     }

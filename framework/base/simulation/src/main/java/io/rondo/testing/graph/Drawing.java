@@ -241,7 +241,7 @@ final class Drawing {
             case TOP -> top(rows);
             case LIMIT -> limit(rows);
             case NUMBERED -> numbered(rows);
-            case SHOW -> mayLoseOrder(rows) ? step(Kind.FILTER, rows) : counting(1, new Step(kind, rows));
+            case SHOW -> counting(1, new Step(kind, rows));
             case ASOF_JOIN, ASOF_LEFT_JOIN -> oneIn(2) ? asof(kind, rows, pick(open)) : asof(kind, pick(open), rows);
             case AGGREGATE_OF_ALL -> aggregateOfAll(rows, measures(rows));
             case JOIN, LEFT_JOIN, FULL_JOIN, SEMI_JOIN, ANTI_JOIN, COGROUP, LOOKUP, LOOKUP_IN_REDUCER ->
@@ -401,7 +401,7 @@ final class Drawing {
         return sorted ? limit : aggregateOfAll(limit, List.of(new Measure(Statistic.COUNT, Catalogue.DIGEST)));
     }
 
-    /** A limit or a show is refused if a step has thrown away the order of an earlier sort. */
+    /** A limit is refused if a step has thrown away the order of an earlier sort. */
     private static boolean mayLoseOrder(Step step) {
         if (step == null || SORTS.contains(step.kind)) {
             return false;

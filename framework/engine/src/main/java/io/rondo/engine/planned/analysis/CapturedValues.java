@@ -19,6 +19,7 @@ import java.security.Key;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Calendar;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Date;
@@ -28,14 +29,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.WeakHashMap;
 
 /**
  * Hashes the plain values that the functions of one definition hold, into {@link ValueSlot}s: numbers, text, times, enums, UUIDs and
- * keys, and the arrays, collections, records and own objects of the program that hold such. Of any other object it notes only that it
- * is there. It runs none of the program's code.
+ * keys, and the arrays, collections, records and own objects of the program that hold such. It also hashes the time of a calendar, and
+ * {@link PrintedValues}. Of any other object it notes only that it is there.
  *
  * <p>Equal values must give equal hashes on every machine, although sets and maps have other orders there. So nothing depends on what
  * was met before within a collection. Each value gets a share of a budget, which it divides among its parts; that ends cycles too. A
@@ -135,7 +137,6 @@ public final class CapturedValues {
             return;
         } else if (isOwn(held.getClass())) {
             visit(held, root, 0, BUDGET);
-
             return;
         } else if (depth == MAX_DEPTH || isSimple(held) || !seen.add(held)) {
             return;
@@ -187,9 +188,10 @@ public final class CapturedValues {
         long sum = add(slot, key, PRESENT);
         Class<?> type = value.getClass();
         boolean isContainer = type.isArray() || value instanceof Optional || isPlainCollection(value);
+        boolean hasFields = isOwn(type) || (type.isRecord() && isOfUser(type));
         if (budget == 0
                 || depth >= MAX_DEPTH
-                || !(isContainer || isOwn(type) || (type.isRecord() && isOfUser(type)))
+                || !(isContainer || hasFields || value instanceof Calendar || isPrinted(type))
                 || (inCollections == 0 && !isContainer && !seen.add(value))) {
             return sum;
         } else if (shared.contains(System.identityHashCode(value))) {
@@ -201,8 +203,10 @@ public final class CapturedValues {
         inCollections += isContainer ? 1 : 0;
         depth++;
         try {
-            return sum
-                    + (isContainer ? visitElements(value, slot, key, budget) : visitFields(value, slot, key, budget));
+            if (isContainer) {
+                return sum + visitElements(value, slot, key, budget);
+            }
+            return sum + (hasFields ? visitFields(value, slot, key, budget) : visitWhole(value, slot, key));
         } catch (RuntimeException | LinkageError changedOrUnreadable) {
             slot.excuse();
             return sum;
@@ -210,6 +214,22 @@ public final class CapturedValues {
             depth--;
             inCollections = around;
         }
+    }
+
+    private boolean isPrinted(Class<?> type) {
+        return !own.has(type) && PrintedValues.printsItsValue(type);
+    }
+
+    private static long visitWhole(Object value, ValueSlot slot, long key) {
+        if (value instanceof Calendar calendar) {
+            slot.holdCalendar();
+            return add(slot, key, ((Calendar) calendar.clone()).getTimeInMillis());
+        }
+        OptionalLong hash = PrintedValues.hash(value);
+        if (hash.isEmpty()) {
+            slot.excuse();
+        }
+        return add(slot, key, hash.orElse(0));
     }
 
     private long visitFields(Object object, ValueSlot slot, long key, int budget) {
@@ -310,7 +330,7 @@ public final class CapturedValues {
     }
 
     /** The finaliser of SplitMix64. */
-    private static long mix(long one, long other) {
+    static long mix(long one, long other) {
         long bits = (one + 1) * 0x9E3779B97F4A7C15L + other;
         bits = (bits ^ (bits >>> 30)) * 0xBF58476D1CE4E5B9L;
         bits = (bits ^ (bits >>> 27)) * 0x94D049BB133111EBL;

@@ -74,6 +74,9 @@ public final class TaskCode {
     private static final Pattern HARMLESS = Pattern.compile("java/lang/System\\.(get.*|nanoTime|currentTimeMillis)"
             + "|java/security/SecureRandom\\..*|kotlin/(jvm|collections|text|random)/.*|.*\\.getLog(ger)?");
 
+    private static final Pattern SETS_CALENDAR =
+            Pattern.compile("java/util/\\w*Calendar\\.(set|setTime|setTimeInMillis|clear)\\(");
+
     private final Program program;
     private final PlanEffects effects;
     private final CallGraph calls = new CallGraph();
@@ -110,17 +113,26 @@ public final class TaskCode {
                 || new LoggedValues(calls, methods(), false).resultMatters(call.caller(), direct);
     }
 
+    boolean stepsSetCalendars() {
+        return callsOfJdk().stream()
+                .anyMatch(call -> ofSteps().contains(call.caller())
+                        && SETS_CALENDAR.matcher(call.signature()).lookingAt());
+    }
+
     LoggedValues inSteps(boolean ofOrder) {
         return new LoggedValues(calls, ofSteps(), ofOrder);
     }
 
-    /** The texts that the code spells out. */
+    /** The texts that the code spells out, also between the values of a concatenation. */
     public List<String> literals() {
         List<String> texts = new ArrayList<>();
         for (Callee method : methods()) {
             for (AbstractInsnNode instruction : method.code().instructions) {
                 if (instruction instanceof LdcInsnNode load && load.cst instanceof String text) {
                     texts.add(text);
+                } else if (instruction instanceof InvokeDynamicInsnNode joined
+                        && joined.name.equals("makeConcatWithConstants")) {
+                    texts.addAll(List.of(((String) joined.bsmArgs[0]).split("[\\x01\\x02]", -1)));
                 }
             }
         }
@@ -160,6 +172,7 @@ public final class TaskCode {
                 || KnownClasses.isLogger(type.getName())
                 || (KnownClasses.isOfUser(type)
                         && !own.has(type)
+                        && !PrintedValues.printsItsValue(type)
                         && !Iterable.class.isAssignableFrom(type)
                         && !Map.class.isAssignableFrom(type));
     }

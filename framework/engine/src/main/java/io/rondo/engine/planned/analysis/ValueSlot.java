@@ -22,6 +22,7 @@ public final class ValueSlot {
     private long hash;
     private boolean excused;
     private boolean ofRows;
+    private boolean ofCalendar;
 
     /** @param parent null for a step, or for all static fields */
     ValueSlot(ValueSlot parent, String name) {
@@ -51,6 +52,11 @@ public final class ValueSlot {
     /** Its values are a step's records, so all that they hold matters. */
     void holdRows() {
         ofRows = true;
+    }
+
+    /** A calendar is made with the current time, which does not matter if the steps set another. */
+    void holdCalendar() {
+        ofCalendar = true;
     }
 
     /** The names of a lambda's fields tell only their places, and that of its class differs between JVMs. */
@@ -109,6 +115,9 @@ public final class ValueSlot {
 
     /** Whether the code of the steps does more with its values than log them. */
     public boolean matters(TaskCode code) {
+        if (ofCalendar && code.stepsSetCalendars()) {
+            return false;
+        }
         return orderOf() == null ? matters(code, false) : !parent.isOfRows() && parent.matters(code, true);
     }
 

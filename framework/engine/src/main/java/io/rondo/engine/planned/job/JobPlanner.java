@@ -99,7 +99,6 @@ public final class JobPlanner {
         checkFiles(request.files());
         EmittingThreads.refuse(plan, effects);
         LostOrders.check(plan);
-
         CopiedConstants.refuse(plan, effects);
 
         List<List<InputSplit>> byInput = new ArrayList<>();

@@ -36,7 +36,6 @@ public final class RejectTally implements Mapper<Object, Object, Object, Object>
     }
 
     private final RejectLimit limit;
-
     private final Map<Integer, Source> sources = new TreeMap<>();
     private long count;
     private Reject first;

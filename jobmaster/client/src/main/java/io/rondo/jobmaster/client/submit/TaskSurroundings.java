@@ -12,10 +12,12 @@ import io.rondo.jobmaster.client.protocol.Surroundings.Kind;
 import io.rondo.jobmaster.client.protocol.Surroundings.Use;
 import java.io.File;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -52,10 +54,10 @@ public final class TaskSurroundings {
 
     private void findNamed() {
         for (Call call : calls.ofVariables()) {
-            namesOf(call).forEach(name -> addIfHere(Kind.VARIABLE, name, call));
+            namesOf(call, System.getenv().keySet()).forEach(name -> addIfHere(Kind.VARIABLE, name, call));
         }
         for (Call call : calls.ofProperties()) {
-            namesOf(call).stream()
+            namesOf(call, System.getProperties().stringPropertyNames()).stream()
                     .filter(name -> !calls.setsProperty(name))
                     .forEach(name -> addIfHere(Kind.PROPERTY, name, call));
         }
@@ -74,14 +76,35 @@ public final class TaskSurroundings {
         return withoutFilesOfJob(paths);
     }
 
-    /** A name that the call does not show, as in a helper or in {@code getenv().get("DAY")}, is a text of the code or an argument. */
-    private List<String> namesOf(Call call) {
-        List<String> names = new ArrayList<>(call.literal().map(List::of).orElseGet(job.code()::literals));
-        if (call.literal().isEmpty()) {
-            names.addAll(withoutFilesOfJob(values()));
+    /**
+     * A name that the call does not show, as in a helper or in {@code getenv("APP_" + name)}, is made of the code's texts and the
+     * arguments.
+     *
+     * @param here the names that the submitter has
+     */
+    private List<String> namesOf(Call call, Set<String> here) {
+        List<String> names = new ArrayList<>(call.literal().stream().toList());
+        if (names.isEmpty()) {
+            List<String> texts = new ArrayList<>(job.code().literals());
+            texts.addAll(withoutFilesOfJob(values()));
+            here.stream().filter(name -> isMadeOf(name, texts)).sorted().forEach(names::add);
         }
         names.removeIf(OF_PLATFORM.asMatchPredicate());
         return names;
+    }
+
+    /** What follows a prefix may have been turned to upper case. */
+    private static boolean isMadeOf(String name, List<String> texts) {
+        BitSet ends = new BitSet();
+        ends.set(0);
+        for (int at = 0; at >= 0; at = ends.nextSetBit(at + 1)) {
+            for (String text : texts) {
+                if (name.regionMatches(at > 0, at, text, 0, text.length())) {
+                    ends.set(at + text.length());
+                }
+            }
+        }
+        return ends.get(name.length());
     }
 
     /** A value that the submitter lacks is not lost on the way. */
