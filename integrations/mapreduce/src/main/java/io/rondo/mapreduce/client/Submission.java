@@ -162,7 +162,6 @@ final class Submission {
         try (Warnings.Watch warnings = Warnings.watch(Sessions.settings(conf).jobSettings())) {
             Engine.PreparedJob prepared = prepare(job, loan == null ? "" : loan.name());
             CommitPlan.of(job).warning().ifPresent(this::warn);
-
             warnings.check(logged);
             FollowedJob followed =
                     session.start(job.id(), conf.get(MRJobConfig.JOB_NAME, ""), job.confFile(), prepared, release);
