@@ -60,6 +60,10 @@ class CapturedValuesTest {
 
     static final class Bean {
         long time;
+
+        void setTime(long time) {
+            this.time = time;
+        }
     }
 
     static final class Stamping implements Mapper<Long, String, Long, String> {
@@ -229,6 +233,31 @@ class CapturedValuesTest {
     }
 
     @Test
+    void aValueIsFollowedThroughBuildersAndSetters() {
+        assertDiffers("a captured long", plan -> {
+            long time = TICKS.incrementAndGet();
+            return words(plan).map(word -> {
+                StringBuilder text = new StringBuilder();
+                text.append(word).append(time);
+                return text.toString();
+            });
+        });
+        assertDiffers("a captured long", plan -> {
+            long time = TICKS.incrementAndGet();
+            return words(plan).map(word -> new Log(word, time));
+        });
+        assertDiffers("the field Bean.time", plan -> {
+            Bean template = new Bean();
+            template.setTime(TICKS.incrementAndGet());
+            return words(plan).map(word -> {
+                Bean row = new Bean();
+                row.setTime(template.time);
+                return row;
+            });
+        });
+    }
+
+    @Test
     void whatIsOnlyLoggedOrNeverReadMayDiffer() throws Exception {
         assertPasses(plan -> words(plan).map(new Reporting()));
         assertPasses(plan -> {
@@ -253,6 +282,33 @@ class CapturedValuesTest {
                 scratch.setTimeInMillis(word.length());
                 return scratch.get(Calendar.MILLISECOND) == 1;
             });
+        });
+    }
+
+    @Test
+    void aCalendarDiffersIfTheStepSetsAnotherOneOrOnlyItsDay() {
+        assertDiffers("a captured Calendar", plan -> {
+            Calendar cutoff = calendar(TICKS.incrementAndGet());
+            return words(plan).filter(word -> {
+                Calendar own = calendar(0);
+                own.setTimeInMillis(word.length());
+                return own.after(cutoff);
+            });
+        });
+        assertDiffers("a captured Calendar", plan -> {
+            Calendar day = calendar(TICKS.incrementAndGet());
+            return words(plan).map(word -> {
+                day.set(2024, Calendar.MAY, word.length());
+                return day.getTimeInMillis();
+            });
+        });
+    }
+
+    @Test
+    void aPartOfALibrarysValueShowsIt() {
+        assertDiffers("a captured MediaType", plan -> {
+            MediaType type = MediaType.create("batch", "at" + TICKS.incrementAndGet());
+            return words(plan).map(word -> type.hashCode());
         });
     }
 
@@ -287,6 +343,14 @@ class CapturedValuesTest {
 
     @Test
     void aLargeTableIsSampled() {
+        assertDiffers("the field Stamp.time", plan -> {
+            long time = TICKS.incrementAndGet();
+            return plan.createDataset(
+                    IntStream.range(0, 10_000)
+                            .mapToObj(n -> new Stamp("at " + n, time))
+                            .toList(),
+                    Stamp.class);
+        });
         assertDiffers("a captured Map", plan -> {
             Random random = new Random(TICKS.incrementAndGet());
             Map<String, Integer> table = new HashMap<>();

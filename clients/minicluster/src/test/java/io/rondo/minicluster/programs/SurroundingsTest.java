@@ -149,6 +149,16 @@ class SurroundingsTest {
         }
     }
 
+    static final class InputBelowAnArgument implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            String model = args.get(0);
+            plan.read(Text.lines(args.get(1) + "/main/java/io/rondo/minicluster/MiniCluster.java"))
+                    .filter(line -> new File(model).exists())
+                    .write(Text.values(args.get(0)));
+        }
+    }
+
     static final class PathByDefault implements Program {
         @Override
         public void define(Plan plan, Args args) {
@@ -228,6 +238,24 @@ class SurroundingsTest {
         }
     }
 
+    static final class VariableByFormat implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            words(plan)
+                    .map(word -> System.getenv(String.format(Locale.ROOT, "LC_%s", "ALL")))
+                    .write(Text.values(args.get(0)));
+        }
+    }
+
+    static final class VariableOfAKey implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            words(plan)
+                    .map(word -> System.getenv("lc.all".toUpperCase(Locale.ROOT).replace('.', '_')))
+                    .write(Text.values(args.get(0)));
+        }
+    }
+
     static final class OnlyLogged implements Program {
         @Override
         public void define(Plan plan, Args args) {
@@ -280,6 +308,8 @@ class SurroundingsTest {
         assertUses(new VariableInDefine(), "VARIABLE LC_ALL");
         assertUses(new VariableInAnotherClass(), "VARIABLE LC_ALL");
         assertUses(new VariableInAHelper(), "VARIABLE LC_ALL");
+        assertUses(new VariableByFormat(), "VARIABLE LC_ALL");
+        assertUses(new VariableOfAKey(), "VARIABLE LC_ALL");
         assertUses(new VariableWithAPrefix(), "VARIABLE LC_ALL");
         String output = output();
         assertUses(
@@ -327,6 +357,7 @@ class SurroundingsTest {
         assertUses(new Careful());
         assertUses(new OnlyLogged());
         assertUses(new Password());
+        assertUses(new InputBelowAnArgument());
     }
 
     @Test

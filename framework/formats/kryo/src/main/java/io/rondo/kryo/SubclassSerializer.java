@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.stream.Stream;
@@ -151,8 +152,10 @@ final class SubclassSerializer extends Serializer<Object> {
                 || one instanceof Set
                 || one instanceof Map
                 || one instanceof Date
-                || one instanceof Record;
-        return isData ? one.equals(other) : one.getClass() == other.getClass();
+                || one instanceof Record
+                || (one.getClass().isArray()
+                        && one.getClass().getComponentType().isPrimitive());
+        return isData ? Objects.deepEquals(one, other) : one.getClass() == other.getClass();
     }
 
     private void attempt(String part, Runnable write) {

@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.UUID;
 import java.util.WeakHashMap;
 
 /**
@@ -221,8 +220,8 @@ public final class CapturedValues {
     }
 
     private static long visitWhole(Object value, ValueSlot slot, long key) {
+        slot.mayBeScratch();
         if (value instanceof Calendar calendar) {
-            slot.holdCalendar();
             return add(slot, key, ((Calendar) calendar.clone()).getTimeInMillis());
         }
         OptionalLong hash = PrintedValues.hash(value);
@@ -314,13 +313,12 @@ public final class CapturedValues {
         return budget / Math.max(1, size / stride);
     }
 
-    /** The hashes of other elements depend on the JVM, or on the program's code. */
+    /** A record goes by its first component. The hashes of other elements depend on the JVM, or on the program's code. */
     private static boolean isSampled(Object element, int stride) {
-        return (element instanceof String
-                        || element instanceof Long
-                        || element instanceof Integer
-                        || element instanceof UUID)
-                && (element.hashCode() * 0x9E3779B9 >>> 1) % stride == 0;
+        if (element instanceof Record && !fieldsOf(element.getClass()).isEmpty()) {
+            return isSampled(Members.valueOf(fieldsOf(element.getClass()).get(0), element), stride);
+        }
+        return element != null && isSimple(element) && ((int) hashOfSimple(element) * 0x9E3779B9 >>> 1) % stride == 0;
     }
 
     private static long add(ValueSlot slot, long key, long hash) {

@@ -37,8 +37,6 @@ final class LoggedValues {
             "java/(time/.*|text/.*|util/(Date|\\w*Calendar|UUID|Objects|concurrent/TimeUnit)"
                     + "|lang/(String|StringBuilder|Boolean|Long|Integer|Double|Math|Object))|kotlin/jvm/internal/Intrinsics");
 
-    private static final Pattern BY_POSITION = Pattern.compile("get(First|Last)?|(lastI|i)ndexOf|subList");
-
     private static final int MAX_HELPERS = 2;
 
     private final CallGraph calls;
@@ -46,15 +44,18 @@ final class LoggedValues {
     /** The methods in which the readers of a field and the callers of a method are sought. */
     private final Collection<Callee> methods;
 
-    /** Whether the question is about the order of a list or an array, which escapes only where elements are taken by position. */
-    private final boolean ofOrder;
+    /**
+     * Null, or the names of methods. The question is then only whether one of them is called on the value, or an element of an array is
+     * taken by its position.
+     */
+    private final Pattern sought;
 
     private final Set<AbstractInsnNode> followed = new HashSet<>();
 
-    LoggedValues(CallGraph calls, Collection<Callee> methods, boolean ofOrder) {
+    LoggedValues(CallGraph calls, Collection<Callee> methods, Pattern sought) {
         this.calls = calls;
         this.methods = methods;
-        this.ofOrder = ofOrder;
+        this.sought = sought;
     }
 
     boolean resultMatters(Callee method, MethodInsnNode call) {
@@ -74,7 +75,7 @@ final class LoggedValues {
         return unlessUnreadable(() -> {
             List<Callee> ofClass = calls.methodsOf(field.getDeclaringClass());
             boolean ofObject = !Modifier.isStatic(field.getModifiers());
-            if (ofClass.isEmpty() || (ofObject && Modifier.isPublic(field.getModifiers()) && !ofOrder)) {
+            if (ofClass.isEmpty() || (ofObject && Modifier.isPublic(field.getModifiers()) && sought == null)) {
                 return true;
             }
             Stream<Callee> getters = ofClass.stream()
@@ -88,7 +89,7 @@ final class LoggedValues {
                             && Members.field(method.owner(), access).equals(field)) {
                         if (isRead(access)) {
                             escapes |= escapes(method, access);
-                        } else if (!method.code().name.startsWith("<")) {
+                        } else if (!method.code().name.startsWith("<") && (!ofObject || isStateOf(method, field))) {
                             return false;
                         }
                     }
@@ -96,6 +97,12 @@ final class LoggedValues {
             }
             return escapes;
         });
+    }
+
+    /** A setter, or the code of another class, may assign the field of another object. */
+    private static boolean isStateOf(Callee method, Field field) {
+        return field.getDeclaringClass().isAssignableFrom(method.owner())
+                && !method.code().name.matches("set[A-Z].*");
     }
 
     private static boolean unlessUnreadable(BooleanSupplier matters) {
@@ -120,7 +127,10 @@ final class LoggedValues {
     private boolean escapesAt(Callee method, AbstractInsnNode use, int operand) {
         int opcode = use.getOpcode();
         if (use instanceof MethodInsnNode call) {
-            return !ofOrder && COMPUTING.matcher(call.owner).matches()
+            if (sought != null && operand == 0 && sought.matcher(call.name).matches()) {
+                return true;
+            }
+            return sought == null && (COMPUTING.matcher(call.owner).matches() || isOfPrintedValue(method, call))
                     ? resultEscapes(method, call)
                     : !logs(call) && escapesInto(method.owner(), call, operand);
         } else if (use instanceof InvokeDynamicInsnNode dynamic) {
@@ -130,7 +140,7 @@ final class LoggedValues {
             return escapes(method, use);
         } else if (Walker.isReturn(use)) {
             return escapesFrom(method.code().name + method.code().desc);
-        } else if (ofOrder) {
+        } else if (sought != null) {
             return opcode == Opcodes.AALOAD && !isOfLoopOverAll(method, use);
         } else if (use instanceof FieldInsnNode access) {
             boolean isOwner = operand == 0 && opcode != Opcodes.PUTSTATIC;
@@ -141,6 +151,14 @@ final class LoggedValues {
             return receiverEscapes(method, use);
         }
         return opcode < Opcodes.IADD || opcode > Opcodes.DCMPG || escapes(method, use);
+    }
+
+    /** Such a value has no slots for its fields, so whatever its methods give is taken to show it. */
+    private boolean isOfPrintedValue(Callee method, MethodInsnNode call) {
+        Class<?> owner = Members.load(method.owner(), call.owner);
+        return KnownClasses.isOfUser(owner)
+                && PrintedValues.printsItsValue(owner)
+                && methods.stream().noneMatch(own -> own.owner() == owner);
     }
 
     /** A compiler begins the body of {@code for (String word : words)} by storing the element. */
@@ -223,7 +241,8 @@ final class LoggedValues {
             boolean local = receiver.getOpcode() == Opcodes.NEW
                     || receiver.getOpcode() == Opcodes.ANEWARRAY
                     || receiver instanceof MethodInsnNode;
-            if (!local || escapes(method, receiver)) {
+            boolean chained = receiver instanceof MethodInsnNode call && call.name.equals("append");
+            if (!local || escapes(method, receiver) || (chained && receiverEscapes(method, receiver))) {
                 return true;
             }
         }
@@ -233,7 +252,7 @@ final class LoggedValues {
     private boolean escapesInto(Class<?> caller, MethodInsnNode call, int parameter) {
         Callee callee = calleeOf(caller, call);
         if (callee == null) {
-            return !ofOrder || BY_POSITION.matcher(call.name).matches();
+            return sought == null || sought.matcher(call.name).matches();
         }
         return escapes(callee, calls.usesIn(callee).parameter(parameter));
     }

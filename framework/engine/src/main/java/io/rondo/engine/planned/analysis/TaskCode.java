@@ -74,9 +74,6 @@ public final class TaskCode {
     private static final Pattern HARMLESS = Pattern.compile("java/lang/System\\.(get.*|nanoTime|currentTimeMillis)"
             + "|java/security/SecureRandom\\..*|kotlin/(jvm|collections|text|random)/.*|.*\\.getLog(ger)?");
 
-    private static final Pattern SETS_CALENDAR =
-            Pattern.compile("java/util/\\w*Calendar\\.(set|setTime|setTimeInMillis|clear)\\(");
-
     private final Program program;
     private final PlanEffects effects;
     private final CallGraph calls = new CallGraph();
@@ -110,17 +107,12 @@ public final class TaskCode {
     /** Whether the result of a call is more than logged. */
     public boolean matters(Call call) {
         return !(call.instruction() instanceof MethodInsnNode direct)
-                || new LoggedValues(calls, methods(), false).resultMatters(call.caller(), direct);
+                || new LoggedValues(calls, methods(), null).resultMatters(call.caller(), direct);
     }
 
-    boolean stepsSetCalendars() {
-        return callsOfJdk().stream()
-                .anyMatch(call -> ofSteps().contains(call.caller())
-                        && SETS_CALENDAR.matcher(call.signature()).lookingAt());
-    }
-
-    LoggedValues inSteps(boolean ofOrder) {
-        return new LoggedValues(calls, ofSteps(), ofOrder);
+    /** @param sought as in {@link LoggedValues} */
+    LoggedValues inSteps(Pattern sought) {
+        return new LoggedValues(calls, ofSteps(), sought);
     }
 
     /** The texts that the code spells out, also between the values of a concatenation. */

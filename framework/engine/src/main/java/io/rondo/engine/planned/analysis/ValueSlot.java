@@ -3,6 +3,7 @@ package io.rondo.engine.planned.analysis;
 import java.lang.reflect.Field;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * A place at which a program's functions keep values: a captured variable or a field, as it is reached from a step or a static field.
@@ -11,6 +12,12 @@ import java.util.Map;
  */
 public final class ValueSlot {
     private static final String ORDER = "order";
+
+    private static final Pattern BY_POSITION = Pattern.compile("get(First|Last)?|(lastI|i)ndexOf|subList");
+    private static final Pattern RESETS = Pattern.compile("clear|setTime|setTimeInMillis|setMillis");
+    private static final Pattern SETS_FIELDS = Pattern.compile("set");
+    private static final Pattern READS_INSTANT =
+            Pattern.compile("getTime(InMillis)?|toInstant|toString|before|after|compareTo");
 
     private final String name;
     private final ValueSlot parent;
@@ -22,7 +29,7 @@ public final class ValueSlot {
     private long hash;
     private boolean excused;
     private boolean ofRows;
-    private boolean ofCalendar;
+    private boolean mayBeScratch;
 
     /** @param parent null for a step, or for all static fields */
     ValueSlot(ValueSlot parent, String name) {
@@ -54,9 +61,9 @@ public final class ValueSlot {
         ofRows = true;
     }
 
-    /** A calendar is made with the current time, which does not matter if the steps set another. */
-    void holdCalendar() {
-        ofCalendar = true;
+    /** A calendar or its like is made with the current time, which does not matter if the steps set another. */
+    void mayBeScratch() {
+        mayBeScratch = true;
     }
 
     /** The names of a lambda's fields tell only their places, and that of its class differs between JVMs. */
@@ -115,25 +122,31 @@ public final class ValueSlot {
 
     /** Whether the code of the steps does more with its values than log them. */
     public boolean matters(TaskCode code) {
-        if (ofCalendar && code.stepsSetCalendars()) {
-            return false;
+        if (orderOf() != null) {
+            return !parent.isOfRows() && parent.matters(code, BY_POSITION);
         }
-        return orderOf() == null ? matters(code, false) : !parent.isOfRows() && parent.matters(code, true);
+        return matters(code, null) && (isOfRows() || !mayBeScratch || !isScratch(code));
+    }
+
+    /** Code that sets a calendar's day, and asks only for its fields, does not see its time of day. */
+    private boolean isScratch(TaskCode code) {
+        return matters(code, RESETS) || (matters(code, SETS_FIELDS) && !matters(code, READS_INSTANT));
     }
 
     private boolean isOfRows() {
         return ofRows || (parent != null && parent.isOfRows());
     }
 
-    private boolean matters(TaskCode code, boolean ofOrder) {
+    /** @param sought as in {@link LoggedValues} */
+    private boolean matters(TaskCode code, Pattern sought) {
         for (Map.Entry<Field, Object> held : fields.entrySet()) {
             Field field = held.getKey();
             Class<?> type = field.getDeclaringClass();
             boolean used = type.isHidden()
-                    ? code.inSteps(ofOrder).variableMatters(held.getValue(), indexOfVariable(field))
-                    : code.inSteps(ofOrder).fieldMatters(field);
+                    ? code.inSteps(sought).variableMatters(held.getValue(), indexOfVariable(field))
+                    : code.inSteps(sought).fieldMatters(field);
             // A record that is emitted, printed or compared shows all its components.
-            if (used || (type.isRecord() && !ofOrder && parent.matters(code, false))) {
+            if (used || (type.isRecord() && sought == null && parent.matters(code, null))) {
                 return true;
             }
         }

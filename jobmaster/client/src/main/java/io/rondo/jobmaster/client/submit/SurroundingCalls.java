@@ -29,6 +29,9 @@ record SurroundingCalls(List<Call> all, Predicate<Call> matters) {
             "java/(nio/file/Files\\.|nio/channels/|util/Scanner\\.<init>"
                     + "|io/(FileReader|FileInputStream|RandomAccessFile|File\\.(exists|is[FD]|can|list|length|lastModified))).*");
 
+    private static final Pattern EXISTS =
+            Pattern.compile("java/(nio/file/Files|io/File)\\.(exists|notExists|is[FDR]|can|list).*");
+
     private static final Pattern TIME_ZONE =
             Pattern.compile("java/(time/(ZoneId\\.systemDefault|Clock\\.systemDefaultZone"
                     + "|(Local|Zoned|Offset|Year|Month)\\w*\\.now)\\(\\)|util/TimeZone\\.getDefault"
@@ -78,6 +81,10 @@ record SurroundingCalls(List<Call> all, Predicate<Call> matters) {
     /** Code that never looks at a file only works on the text of its paths. */
     List<Call> ofFiles() {
         return matching(OPENS).isEmpty() ? List.of() : used(FILE).toList();
+    }
+
+    boolean asksWhetherFileExists() {
+        return !matching(EXISTS).isEmpty();
     }
 
     Optional<Call> firstUseOfDefault(Kind used) {

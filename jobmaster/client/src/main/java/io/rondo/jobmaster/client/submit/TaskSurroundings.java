@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds the {@link Surroundings} of a job whose tasks run in other processes. For one job. */
 public final class TaskSurroundings {
@@ -62,10 +64,15 @@ public final class TaskSurroundings {
                     .forEach(name -> addIfHere(Kind.PROPERTY, name, call));
         }
         for (Call call : calls.ofFiles()) {
-            call.literal().map(List::of).orElseGet(this::otherPaths).stream()
+            call.literal().map(this::spelt).orElseGet(this::otherPaths).stream()
                     .filter(path -> !new File(path).isAbsolute())
                     .forEach(path -> addIfHere(Kind.RELATIVE_PATH, path, call));
         }
+    }
+
+    /** Code may spell out a side file's path to get its name. If it opens that path, it fails with a message of its own. */
+    private List<String> spelt(String path) {
+        return calls.asksWhetherFileExists() ? List.of(path) : withoutFilesOfJob(new ArrayList<>(List.of(path)));
     }
 
     /** A path that the call does not show is an argument, or a text of the code that names a file, as a parameter's default does. */
@@ -87,10 +94,19 @@ public final class TaskSurroundings {
         if (names.isEmpty()) {
             List<String> texts = new ArrayList<>(job.code().literals());
             texts.addAll(withoutFilesOfJob(values()));
-            here.stream().filter(name -> isMadeOf(name, texts)).sorted().forEach(names::add);
+            List<String> parts =
+                    texts.stream().flatMap(TaskSurroundings::partsOfNames).toList();
+            here.stream().filter(name -> isMadeOf(name, parts)).sorted().forEach(names::add);
         }
         names.removeIf(OF_PLATFORM.asMatchPredicate());
         return names;
+    }
+
+    /** Also {@code APP_} of {@code APP_%s}, and {@code APP_REGION} of {@code app.region}. */
+    private static Stream<String> partsOfNames(String text) {
+        String asVariable =
+                text.matches("\\w+([.-]\\w+)+") ? text.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_") : text;
+        return Stream.concat(Stream.of(text.split("%[sd]", -1)), Stream.of(asVariable));
     }
 
     /** What follows a prefix may have been turned to upper case. */
@@ -126,10 +142,12 @@ public final class TaskSurroundings {
         return values;
     }
 
-    /** Removes the inputs, outputs and side files, since those reach the tasks. */
+    /** Removes the inputs, outputs and side files, and the directories that lead to them, since those reach the tasks. */
     private List<String> withoutFilesOfJob(List<String> values) {
-        job.plan().inputs().forEach(input -> values.removeAll(input.paths()));
-        values.removeAll(job.plan().outputPaths());
+        List<String> paths = new ArrayList<>(job.plan().outputPaths());
+        job.plan().inputs().forEach(input -> paths.addAll(input.paths()));
+        values.removeIf(value ->
+                paths.stream().anyMatch(path -> (path + "/").startsWith(value.replaceFirst("/?$", "/"))));
         request.files()
                 .forEach(file -> values.removeIf(value ->
                         new File(value).getName().equals(file.getFileName().toString())));

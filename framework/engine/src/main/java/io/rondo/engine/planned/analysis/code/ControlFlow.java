@@ -233,6 +233,12 @@ public final class ControlFlow {
         return inLoop.get(at);
     }
 
+    /** Whether a branch decides if it runs again. */
+    public boolean endsLoop(int branch) {
+        return forks.stream()
+                .anyMatch(fork -> fork.branch == branch && fork.arms.stream().anyMatch(arm -> arm.get(branch)));
+    }
+
     /** Whether the method can only return false from here on. */
     public boolean leadsToFalse(int from) {
         return resultsFrom(from).equals(Set.of(CONSTANT + Opcodes.ICONST_0));

@@ -132,7 +132,7 @@ public final class KnownClasses {
     public static boolean isLogger(String className) {
         String name = className.replace('/', '.');
         return name.endsWith("Logger")
-                || name.endsWith(".Log")
+                || name.matches(".*\\.(logging|log|util)\\.Log")
                 || name.endsWith("LoggingEventBuilder")
                 || name.endsWith(".log4j.LogBuilder");
     }

@@ -118,10 +118,40 @@ final class Cell {
         return isLeftChanged && (!isBuffer || isReadWithoutRefill());
     }
 
-    /** Whether only some records fill it, as a header fills a table of columns, and others read it. */
+    /**
+     * Whether a read may find what an earlier call has left: it comes before the refill, or only some records refill it, as a header
+     * fills a table of columns.
+     */
     private boolean isReadWithoutRefill() {
         return !refills.isEmpty()
-                && reads.stream().anyMatch(read -> refills.stream().noneMatch(read::isInBranchOf));
+                && reads.stream().anyMatch(read -> refills.stream().noneMatch(refill -> isFresh(read, refill)));
+    }
+
+    /** What another function does is not compared. */
+    private boolean isFresh(Site read, Site refill) {
+        return read.function != refill.function
+                || ((!read.precedes(refill) || replacesArray(read))
+                        && refill.control.stream()
+                                .allMatch(arm -> read.control.contains(arm) || leavesNoGap(arm.condition(), refill)));
+    }
+
+    /** As where a buffer grows. */
+    private boolean replacesArray(Site site) {
+        return site.control.stream()
+                .flatMap(arm -> arm.written.stream())
+                .anyMatch(cell -> cell.content.or(cell.initial).objects().contains(owner));
+    }
+
+    /** Whether a loop fills one element after the other, whatever a test in it finds. */
+    private boolean leavesNoGap(Condition test, Site refill) {
+        return !test.isOutsideLoops
+                && (test.isOfLoop
+                        || test.arms.stream()
+                                        .filter(arm -> arm.written.contains(this))
+                                        .count()
+                                > 1
+                        || !writes.containsKey(refill)
+                        || writes.get(refill).key.contains(test));
     }
 
     /** Whether it is a lambda's variable, or the content of a container that a lambda has captured. */

@@ -19,6 +19,9 @@ final class Condition {
     /** Whether it lies outside the loops of its method. */
     boolean isOutsideLoops;
 
+    /** Whether it decides if a loop goes on. */
+    boolean isOfLoop;
+
     /** One outcome of the test. */
     final class Arm {
         final Set<Cell> written = new LinkedHashSet<>();

@@ -291,6 +291,10 @@ final class LibraryCall {
                         && arguments.get(1).isZero();
     }
 
+    private static boolean isFilledByRecords(Cell map) {
+        return map.writes.values().stream().anyMatch(write -> write.change != Cell.Change.UPDATE);
+    }
+
     private void change(Cell cell, Traced key, Traced value) {
         boolean isMap = Map.class.isAssignableFrom(type);
         boolean isText = CharSequence.class.isAssignableFrom(type);
@@ -308,8 +312,8 @@ final class LibraryCall {
             site.write(cell, Cell.Change.PUT_IF_ABSENT, key, value);
         } else if ((isMap && name.equals("put")) || (name.equals("set") && arguments.size() == 3)) {
             site.write(cell, Cell.Change.PUT, key, value);
-        } else if (isMap && name.equals("remove") && !usesResult) {
-            return; // as from a cache
+        } else if (isMap && name.equals("remove") && !usesResult && isFilledByRecords(cell)) {
+            cell.writes.remove(site); // it evicts from a cache
         } else if (changesContent(name) || CHANGING.matcher(name).matches()) {
             boolean assigns = name.equals("set") || name.endsWith("Set");
             cell.isBoolean = type == AtomicBoolean.class;

@@ -29,6 +29,9 @@ final class Site {
     /** Null unless the instruction is in a method. */
     Callee method;
 
+    /** The instruction's place in that method. */
+    int index;
+
     /** The arms that it stands in, the outermost first. */
     List<Condition.Arm> control = List.of();
 
@@ -89,7 +92,10 @@ final class Site {
     }
 
     Traced read(Cell cell) {
-        if (!cell.owner.lasts() || function.cells.overwritten().contains(cell)) {
+        if (!cell.owner.lasts()) {
+            return cell.content;
+        } else if (function.cells.overwritten().contains(cell)) {
+            function.scratch.readBack(this, cell);
             return cell.content;
         } else if (caller != null && function.isAtRecord()) {
             cell.reads.add(this);
@@ -196,10 +202,12 @@ final class Site {
         }
     }
 
-    /** Whether it stands in all arms that the other does, apart from those of loops. What another function does is not compared. */
-    boolean isInBranchOf(Site other) {
-        return function != other.function
-                || other.control.stream().allMatch(arm -> !arm.condition().isOutsideLoops || control.contains(arm));
+    /** Whether it stands before the other in the code of their nearest common caller. */
+    boolean precedes(Site other) {
+        if (depth != other.depth) {
+            return depth > other.depth ? caller.precedes(other) : precedes(other.caller);
+        }
+        return caller == other.caller ? index < other.index : caller.precedes(other.caller);
     }
 
     /** Whether the function may catch an exception that is thrown here, and go on to a result. */

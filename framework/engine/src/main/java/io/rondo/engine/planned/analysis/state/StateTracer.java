@@ -9,6 +9,7 @@ import io.rondo.engine.planned.analysis.code.StackFrame;
 import io.rondo.engine.planned.analysis.code.Walker;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
 /** Interprets one call of a method, to learn the origins of what it returns and writes. */
@@ -34,8 +36,11 @@ final class StateTracer implements Walker.FlowRules<Traced> {
     /** The receivers of the calls of {@code isEmpty} in loops. */
     private final Map<AbstractInsnNode, Traced> askedIfEmpty = new HashMap<>();
 
+    /** The instructions that run under a lock which all tasks share. */
+    private final BitSet locked = new BitSet();
+
     private CellStates atExit;
-    private boolean locks;
+    private boolean isSynchronized;
     private Traced result = Traced.NOTHING;
 
     StateTracer(Site call, Callee method) {
@@ -47,7 +52,8 @@ final class StateTracer implements Walker.FlowRules<Traced> {
     }
 
     Traced run(List<Traced> arguments) {
-        locks = method.is(Opcodes.ACC_SYNCHRONIZED) && (method.is(Opcodes.ACC_STATIC) || isShared(arguments.get(0)));
+        isSynchronized =
+                method.is(Opcodes.ACC_SYNCHRONIZED) && (method.is(Opcodes.ACC_STATIC) || isShared(arguments.get(0)));
         states.put(0, function.cells);
         Walker.toFixedPoint(method, arguments, this);
         function.cells = atExit == null ? states.get(0) : atExit;
@@ -57,6 +63,28 @@ final class StateTracer implements Walker.FlowRules<Traced> {
     /** Whether all tasks would lock the same object: a class, or one in a static field. */
     private static boolean isShared(Traced monitor) {
         return monitor.objects().isEmpty() || monitor.objects().stream().anyMatch(object -> object.staticField != null);
+    }
+
+    private static boolean takesExclusiveLock(MethodInsnNode call) {
+        return call.owner.startsWith("java/util/concurrent/locks/")
+                && call.name.startsWith("lock")
+                && !(call.getPrevious() instanceof MethodInsnNode before && before.name.equals("readLock"));
+    }
+
+    /** A lock is held in the try block that follows at once, whose handler releases it. */
+    private void lockAfter(AbstractInsnNode locking) {
+        List<TryCatchBlockNode> blocks = method.code().tryCatchBlocks;
+        for (AbstractInsnNode next = locking.getNext();
+                next != null && next.getOpcode() <= Opcodes.NOP;
+                next = next.getNext()) {
+            for (TryCatchBlockNode first : blocks) {
+                if (first.start == next && first.type == null) {
+                    blocks.stream()
+                            .filter(part -> part.handler == first.handler)
+                            .forEach(part -> locked.set(code.indexOf(part.start), code.indexOf(part.end)));
+                }
+            }
+        }
     }
 
     @Override
@@ -112,9 +140,10 @@ final class StateTracer implements Walker.FlowRules<Traced> {
                     ? Opcodes.NOP
                     : instruction.getNext().getOpcode();
             site.method = method;
+            site.index = at;
             site.caught = graph.caught(at);
             site.isInLoop |= graph.isInLoop(at);
-            site.isLocked |= locks;
+            site.isLocked |= isSynchronized || locked.get(at);
             site.usesResult = next != Opcodes.POP && next != Opcodes.POP2;
             site.leadsToFalse = () -> graph.leadsToFalse(at) || call.leadsToFalse.getAsBoolean();
             site.endsLikeOtherArm = call.endsLikeOtherArm.or(test -> graph.forks().stream()
@@ -164,7 +193,9 @@ final class StateTracer implements Walker.FlowRules<Traced> {
         if (instruction instanceof FieldInsnNode access) {
             return field(access, operands);
         } else if (instruction instanceof MethodInsnNode called) {
-            locks |= called.owner.startsWith("java/util/concurrent/locks/");
+            if (takesExclusiveLock(called) && isShared(operands.get(0))) {
+                lockAfter(called);
+            }
             if (called.name.equals("isEmpty") && operands.size() == 1 && graph.isInLoop(code.indexOf(called))) {
                 askedIfEmpty.put(called, operands.get(0));
             }
@@ -203,6 +234,7 @@ final class StateTracer implements Walker.FlowRules<Traced> {
                     || (instruction.getPrevious() instanceof MethodInsnNode test
                             && test.name.matches("isAfter|isBefore|after|before"));
             condition.isOutsideLoops = !graph.isInLoop(code.indexOf(instruction));
+            condition.isOfLoop = graph.endsLoop(code.indexOf(instruction));
             condition.isLimit = condition.orders
                     && (operands.size() == 2 || instruction.getPrevious().getOpcode() == Opcodes.LCMP);
             if (site(instruction).isInOwnCode()) {
@@ -216,7 +248,9 @@ final class StateTracer implements Walker.FlowRules<Traced> {
                 }
             }
         }
-        locks |= opcode == Opcodes.MONITORENTER && isShared(operands.get(0));
+        if (opcode == Opcodes.MONITORENTER && isShared(operands.get(0))) {
+            lockAfter(instruction);
+        }
         return value;
     }
 
@@ -273,7 +307,7 @@ final class StateTracer implements Walker.FlowRules<Traced> {
                 if (!isSingle
                         && site.isInLoop
                         && !Collections.disjoint(object.cells.values(), site.function.cells.overwritten())) {
-                    site.refill(all);
+                    site.caller.refill(all);
                 }
                 site.write(cell, isSingle ? Cell.Change.ASSIGN : Cell.Change.PUT, index, operands.get(2));
             }

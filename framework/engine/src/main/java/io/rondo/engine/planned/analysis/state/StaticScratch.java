@@ -2,6 +2,7 @@ package io.rondo.engine.planned.analysis.state;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -16,6 +17,9 @@ final class StaticScratch {
     /** Their objects' methods change them, which some classes allow to all threads at once. */
     private final Set<Field> modified = new LinkedHashSet<>();
 
+    /** Each thread may store a record's value in such a cell, which is volatile or atomic, as long as it does not rely on finding it there. */
+    private final Set<Cell> published = new HashSet<>();
+
     /** Notes a write to a field, an element or a container, before the function's cells show it. */
     void write(Site site, Cell cell, Cell.Change change, Set<Object> value) {
         Field field = cell.staticField == null ? publishedIn(site, cell.owner) : cell.staticField;
@@ -23,9 +27,20 @@ final class StaticScratch {
             if (change != Cell.Change.ASSIGN) {
                 note(site, field, modified);
             } else if (isOfOneRecord(site, cell, value)) {
-                note(site, field, cell.isOfAtomic || Modifier.isVolatile(field.getModifiers()) ? changed : overwritten);
+                if (cell.isOfAtomic || Modifier.isVolatile(field.getModifiers())) {
+                    published.add(cell);
+                } else {
+                    note(site, field, overwritten);
+                }
             }
             changed.add(field);
+        }
+    }
+
+    /** Notes a read of what the same call has stored. */
+    void readBack(Site site, Cell cell) {
+        if (published.contains(cell)) {
+            note(site, cell.staticField, overwritten);
         }
     }
 

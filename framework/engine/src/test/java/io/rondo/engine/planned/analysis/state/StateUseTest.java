@@ -7,6 +7,7 @@ import io.rondo.api.Function1;
 import io.rondo.engine.recorded.graph.StateScope;
 import io.rondo.engine.recorded.graph.Step;
 import java.io.StringWriter;
+import java.lang.reflect.Field;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,6 +27,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +39,10 @@ class StateUseTest {
     private static final Map<String, Integer> WEIGHTS = new ConcurrentHashMap<>();
     private static final AtomicBoolean READY = new AtomicBoolean();
     private static final AtomicLong LINES = new AtomicLong();
+
+    private static final StringBuilder SCRATCH = new StringBuilder();
+    private static final Lock LOCK = new ReentrantLock();
+    private static volatile String current;
 
     private final Map<String, Function1<String, ?>> functions = new LinkedHashMap<>();
 
@@ -62,6 +70,7 @@ class StateUseTest {
         boolean[] first = {true};
         String[] previous = {null};
         int[] histogram = new int[10];
+        char[] lastOfColumn = new char[10];
         Holder holder = new Holder();
 
         functions.put("get and put", line -> {
@@ -176,6 +185,34 @@ class StateUseTest {
             }
             return histogram[line.length()];
         });
+        functions.put("the last value of each column", line -> {
+            for (int i = 0; i < line.length(); i++) {
+                if (line.charAt(i) != ' ') {
+                    lastOfColumn[i] = line.charAt(i);
+                }
+            }
+            return new String(lastOfColumn);
+        });
+        functions.put("a difference to a copy", line -> {
+            int difference = line.charAt(0) - lastOfColumn[0];
+            System.arraycopy(line.toCharArray(), 0, lastOfColumn, 0, 1);
+            return difference;
+        });
+        functions.put("differences in a loop", line -> {
+            int sum = 0;
+            for (int i = 0; i < line.length(); i++) {
+                sum += line.charAt(i) - lastOfColumn[i];
+                lastOfColumn[i] = line.charAt(i);
+            }
+            return sum;
+        });
+        functions.put("keys that are ticked off", line -> {
+            if (!map.containsKey(line)) {
+                return false;
+            }
+            map.remove(line);
+            return true;
+        });
         functions.put("a total of decimals", line -> holder.total = holder.total.add(new BigDecimal(line)));
 
         assertEquals(List.of(), those(false));
@@ -191,6 +228,7 @@ class StateUseTest {
         StringBuilder text = new StringBuilder();
         StringBuilder[] lazy = {null};
         int[] counts = new int[128];
+        char[] letters = new char[128];
         int[] distances = new int[128];
         long[] one = {0};
         AtomicLong progress = new AtomicLong();
@@ -282,6 +320,40 @@ class StateUseTest {
             }
             return holder.buffer[0];
         });
+        functions.put("a buffer that grows and is filled", line -> {
+            if (holder.buffer.length < line.length()) {
+                holder.buffer = Arrays.copyOf(holder.buffer, line.length());
+            }
+            for (int i = 0; i < line.length(); i++) {
+                holder.buffer[i] = line.charAt(i);
+            }
+            return new String(holder.buffer, 0, line.length());
+        });
+        functions.put("a buffer for some letters", line -> {
+            int length = 0;
+            for (int i = 0; i < line.length(); i++) {
+                if (line.charAt(i) != ' ') {
+                    letters[length++] = line.charAt(i);
+                }
+            }
+            return new String(letters, 0, length);
+        });
+        functions.put("a buffer that both arms fill", line -> {
+            for (int i = 0; i < line.length(); i++) {
+                if (line.charAt(i) == ' ') {
+                    letters[i] = '_';
+                } else {
+                    letters[i] = line.charAt(i);
+                }
+            }
+            return new String(letters, 0, line.length());
+        });
+        functions.put("a cache that evicts", line -> {
+            if (cache.size() > 1000) {
+                cache.remove(cache.keySet().iterator().next());
+            }
+            return cache.computeIfAbsent(line, String::length);
+        });
         functions.put("counts that are filled anew", line -> {
             Arrays.fill(counts, 0);
             line.chars().forEach(letter -> counts[letter]++);
@@ -345,6 +417,59 @@ class StateUseTest {
             assertEquals(List.of(), useOf(function).inResult(), name);
             assertFalse(useOf(function).inSideEffects().isEmpty(), name);
         });
+    }
+
+    @Test
+    void staticScratchIsSafeOnlyWhileALockIsHeld() {
+        assertRaces(false, line -> {
+            synchronized (WORDS) {
+                return line.isEmpty() ? line : reversed(line);
+            }
+        });
+        assertRaces(false, line -> {
+            LOCK.lock();
+            try {
+                return reversed(line);
+            } finally {
+                LOCK.unlock();
+            }
+        });
+        assertRaces(true, line -> {
+            synchronized (WORDS) {
+                LINES.incrementAndGet();
+            }
+            return reversed(line);
+        });
+        assertRaces(true, line -> {
+            LOCK.lock();
+            LOCK.unlock();
+            return reversed(line);
+        });
+    }
+
+    @Test
+    void aVolatileFieldIsScratchIfTheCallReadsItBack() {
+        assertRaces(false, line -> {
+            current = line;
+            return line;
+        });
+        assertRaces(true, line -> {
+            current = line;
+            return current.length();
+        });
+    }
+
+    private static String reversed(String text) {
+        SCRATCH.setLength(0);
+        return SCRATCH.append(text).reverse().toString();
+    }
+
+    private static void assertRaces(boolean expected, Function1<String, ?> function) {
+        StateUse use = useOf(function);
+        Set<Field> unsafe = Stream.of(StateUseTest.class.getDeclaredFields())
+                .filter(field -> field.getType() == StringBuilder.class && use.scratch.changes(field))
+                .collect(Collectors.toSet());
+        assertEquals(expected, !StateUse.staticScratch(List.of(use), unsafe).isEmpty());
     }
 
     private List<String> those(boolean withState) {
