@@ -32,9 +32,9 @@ import java.io.OutputStream;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -151,7 +151,11 @@ public final class JobCode implements AutoCloseable {
         if (!Files.exists(local)) {
             Path partial = directory.resolve(artifact.sha256() + "." + UUID.randomUUID());
             fetch(artifact, store, partial);
-            Files.move(partial, local, StandardCopyOption.ATOMIC_MOVE);
+            try {
+                Files.move(partial, local);
+            } catch (FileAlreadyExistsException ofAnotherProcess) {
+                Files.delete(partial); // that process could not read the code of a jar that is replaced
+            }
         }
         return local;
     }

@@ -130,7 +130,9 @@ final class LoggedValues {
             if (sought != null && operand == 0 && sought.matcher(call.name).matches()) {
                 return true;
             }
-            return sought == null && (COMPUTING.matcher(call.owner).matches() || isOfPrintedValue(method, call))
+            return sought == null
+                            && (COMPUTING.matcher(call.owner).matches()
+                                    || (operand == 0 && isOfPrintedValue(method, call)))
                     ? resultEscapes(method, call)
                     : !logs(call) && escapesInto(method.owner(), call, operand);
         } else if (use instanceof InvokeDynamicInsnNode dynamic) {
@@ -156,7 +158,8 @@ final class LoggedValues {
     /** Such a value has no slots for its fields, so whatever its methods give is taken to show it. */
     private boolean isOfPrintedValue(Callee method, MethodInsnNode call) {
         Class<?> owner = Members.load(method.owner(), call.owner);
-        return KnownClasses.isOfUser(owner)
+        return call.getOpcode() != Opcodes.INVOKESTATIC
+                && KnownClasses.isOfUser(owner)
                 && PrintedValues.printsItsValue(owner)
                 && methods.stream().noneMatch(own -> own.owner() == owner);
     }

@@ -137,9 +137,7 @@ final class Cell {
 
     /** As where a buffer grows. */
     private boolean replacesArray(Site site) {
-        return site.control.stream()
-                .flatMap(arm -> arm.written.stream())
-                .anyMatch(cell -> cell.content.or(cell.initial).objects().contains(owner));
+        return site.control.stream().anyMatch(arm -> arm.stored.contains(owner));
     }
 
     /** Whether a loop fills one element after the other, whatever a test in it finds. */

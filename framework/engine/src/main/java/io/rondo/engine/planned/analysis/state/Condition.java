@@ -26,6 +26,9 @@ final class Condition {
     final class Arm {
         final Set<Cell> written = new LinkedHashSet<>();
 
+        /** The objects that it puts into lasting cells. */
+        final Set<HeapObject> stored = new LinkedHashSet<>();
+
         Condition condition() {
             return Condition.this;
         }

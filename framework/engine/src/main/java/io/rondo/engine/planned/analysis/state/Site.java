@@ -141,6 +141,7 @@ final class Site {
             function.scratch.write(this, cell, change, value.origins());
             return;
         }
+        control.forEach(arm -> arm.stored.addAll(value.objects()));
         Set<Object> origins = within(List.of(value));
         function.scratch.write(this, cell, change, origins);
         boolean assigns = change == Cell.Change.ASSIGN;
