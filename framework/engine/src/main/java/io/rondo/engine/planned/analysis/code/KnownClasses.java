@@ -50,7 +50,7 @@ public final class KnownClasses {
                         + "|set|replace|compute|offer|poll)\\w*|clear|merge|sort|push|pop|load|flip|take|\\w+And[A-Z]\\w*"
                         + "|increment|decrement|accumulate|reset|lazySet)"
                         + "|java/util/(\\w*Random|StringTokenizer)\\.next\\w*"
-                        + "|java/util/(\\w*Calendar|Scanner|Formatter|regex/Matcher|zip/(CRC|Adler|\\w+flater)\\w*)\\.\\w+"
+                        + "|java/util/\\w*Calendar\\.(set\\w*|add|roll|clear)|java/util/(Scanner|Formatter|regex/Matcher|zip/(CRC|Adler|\\w+flater)\\w*)\\.\\w+"
                         + "|java/text/\\w+\\.(format|(parse|set|apply)\\w*)"
                         + "|java/lang/StringBu\\w+\\.((append|delete|set)\\w*|insert|replace|reverse)"
                         + "|java/nio/\\w*Buffer\\.(put\\w*|clear|flip|rewind|compact)"
