@@ -283,6 +283,14 @@ class CapturedValuesTest {
                 return scratch.get(Calendar.MILLISECOND) == 1;
             });
         });
+        assertPasses(plan -> {
+            Calendar pattern = calendar(TICKS.incrementAndGet());
+            return words(plan).filter(word -> {
+                Calendar own = (Calendar) pattern.clone();
+                own.setTimeInMillis(word.length());
+                return own.get(Calendar.MILLISECOND) == 1;
+            });
+        });
     }
 
     @Test

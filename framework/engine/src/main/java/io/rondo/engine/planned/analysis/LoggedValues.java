@@ -129,6 +129,8 @@ final class LoggedValues {
         if (use instanceof MethodInsnNode call) {
             if (sought != null && operand == 0 && sought.matcher(call.name).matches()) {
                 return true;
+            } else if (sought != null && call.name.equals("clone")) {
+                return escapes(method, call);
             }
             return sought == null
                             && (COMPUTING.matcher(call.owner).matches()
