@@ -33,6 +33,9 @@ class ObjectsOfTheJdkTest {
         public void define(Plan plan, Args args) {
             Dataset<Long, String> lines = plan.read(Text.lines(args.get(0)));
             Calendar calendar = Calendar.getInstance();
+            if (args.get(1).startsWith("running")) {
+                calendar.setTimeInMillis(0); // or the rows would depend on the clock
+            }
             CRC32 sum = new CRC32();
             Dataset<Long, Long> numbers =
                     switch (args.get(1)) {
