@@ -219,7 +219,8 @@ class WorkerTest {
         EarlierSizes sizes = new EarlierSizes(List.of(1), each, 0, 1 << 20, 16, true, true, List.of(), true);
         store.put(
                 "/job",
-                Wire.of(JobFile.class).encode(new JobFile(splits, sizes, List.of(), List.of(), null, null, null)));
+                Wire.of(JobFile.class)
+                        .encode(new JobFile(splits, sizes, List.of(), List.of(), null, null, null, null)));
         master.start(map(0, 0));
         Report.Failed failed = master.awaitReport(Report.Failed.class);
         assertEquals("wrong-version", failed.code());

@@ -177,6 +177,7 @@ public final class CopyCommand extends Command {
                     }
                     List<Transfer> transfers = found.transfers();
                     ofSurvey.putAll(found.settings(given));
+                    ofSurvey.putAll(given.ofLoad());
                     var report = new CopyReport(found.isIdle() ? List.of() : transfers);
                     if (line.hasOption("dry-run")) {
                         requireFreePaths(given, transfers, engine);

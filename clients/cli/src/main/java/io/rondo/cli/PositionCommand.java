@@ -15,6 +15,7 @@ import io.rondo.command.Printout;
 import io.rondo.command.SettingOptions;
 import io.rondo.commit.run.Reservation;
 import io.rondo.commit.run.RunSites;
+import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.RemoteStore;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.model.StoreUri;
@@ -35,10 +36,12 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobFilter;
 import io.rondo.minicluster.EmbeddedEngine;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,7 +68,7 @@ final class PositionCommand extends ClusterCommand {
                     call -> call.edit(edit -> edit.forget(call.words())))
             .plus(
                     "mark-read PATH [INPUT]",
-                    "counts all present files as read; for a table see submit --mark-read",
+                    "counts the present files of an input, or one file, as read; for a table see submit --mark-read",
                     call -> call.edit(edit -> edit.markRead(call.input(0))))
             .plus("reset PATH", "removes the position, so that the next run reads everything", PositionCommand::reset);
 
@@ -259,6 +262,19 @@ final class PositionCommand extends ClusterCommand {
         if (StoreUri.isInStore(uri)) {
             requireNoJob(
                     JobClient.connect(call.remote().addresses(), call.remote().rpc()), uri);
+            if (position.exists()) {
+                try (FileStore.StoreOutput marker =
+                        call.remote().store().create(StoreUri.path(position.resetMarker()), true)) {
+                    byte[] unique = UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8);
+                    marker.write(unique, 0, unique.length);
+                } catch (IOException e) {
+                    throw new RondoException(
+                            ErrorKind.USER,
+                            "position-unusable",
+                            "The position " + position + " cannot be used: " + e,
+                            e);
+                }
+            }
             call.remote().store().delete(StoreUri.path(uri), true);
             return;
         }

@@ -132,10 +132,11 @@ public final class SubmitCommand extends Command {
         options.addOption(option("overwrite-partitions", null, "replace only the partitions that the job writes to"));
         options.addOption(option(
                 "run-id", "ID", "the same for all tries of one load: once it has committed, a retry changes nothing"));
-        options.addOption(option(
-                "reused-id",
-                "warn|fail|load",
-                "what to do if the id has committed other files, or the target has lost its rows since"));
+        options.addOption(
+                option(
+                        "reused-id",
+                        "warn|fail|load",
+                        "what to do if the id has committed other files, or the target has lost its rows since; fail by default"));
         options.addOption(
                 option("incremental", "PATH", "read only new files, and keep the list of those read at this path"));
         options.addOption(

@@ -3,6 +3,7 @@ package io.rondo.commit.run;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.planned.io.Memo;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ public final class DriverCommit implements AutoCloseable {
 
     private final RunSites sites;
     private final Run run;
+    private final List<Memo.ForTable> memos;
 
     /** Null until the directories are reserved. */
     private RunOutputs outputs;
@@ -29,7 +31,8 @@ public final class DriverCommit implements AutoCloseable {
     /** What to clean by; empty while COMMIT may be written and something is not published. */
     private Optional<Decision> settled = Optional.of(Decision.ABORT);
 
-    DriverCommit(RunSites sites, Run run) {
+    DriverCommit(RunSites sites, Run run, List<Memo.ForTable> memos) {
+        this.memos = memos;
         this.sites = sites;
         this.run = run;
     }
@@ -43,7 +46,7 @@ public final class DriverCommit implements AutoCloseable {
         }
         Optional<Sinks> sinks = run.record().sinks().isEmpty() ? Optional.empty() : Optional.of(run.program());
         outputs = new RunOutputs(run.record(), sites, sinks, 0);
-        outputs.reserveSinks();
+        outputs.reserveSinks(memos);
     }
 
     /** @param chosen of one attempt of each task that writes, in the order of stages and tasks */

@@ -12,6 +12,7 @@ import io.rondo.commit.output.Obstacle;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.executed.connector.OutputLost;
 import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.planned.io.Memo;
 import io.rondo.engine.planned.io.Participant;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -67,11 +68,11 @@ final class RunOutputs {
         return missing.values().stream().map(RunRecord.SinkGroup::name).toList();
     }
 
-    void reserveSinks() {
+    void reserveSinks(List<Memo.ForTable> memos) {
         unreserved.addAll(sinks.keySet());
         sinks.forEach((output, sink) -> {
             AtomicLong tries = new AtomicLong(); // from 1, as a master counts, so that a sink knows a repeated call
-            run(unused -> sink.reserve(tries.incrementAndGet()));
+            run(unused -> sink.reserve(tries.incrementAndGet(), "", memos));
             unreserved.remove(output);
         });
     }

@@ -6,11 +6,14 @@ import io.rondo.base.log.ProcessLog;
 import io.rondo.base.log.Warnings;
 import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.StoreUri;
+import io.rondo.engine.planned.io.Memo;
+import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.runs.Evidence;
 import io.rondo.engine.planned.runs.Evidence.DeadRun;
 import io.rondo.engine.planned.runs.LoadDecision;
 import io.rondo.engine.planned.targets.OutputLocations;
+import io.rondo.engine.planned.targets.RunIds;
 import io.rondo.engine.planned.targets.SubmissionListener;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -44,10 +47,14 @@ public final class RunStart implements SubmissionListener {
     /** Without the files in the job's own outputs, which its commit changes: a run that repeats it finds others. */
     private List<InputSplit> splits;
 
+    private List<Memo.ForTable> memos = List.of();
     private boolean incremental;
     private boolean mirrors;
 
     private boolean readsOutput;
+
+    /** Whether its targets would have refused the rows of a dead run. */
+    private boolean remembersFiles;
 
     /** @param lastStep takes the step after which a job that has succeeded is a new one */
     public RunStart(RunSites sites, Executor lastStep) {
@@ -90,6 +97,12 @@ public final class RunStart implements SubmissionListener {
     @Override
     public void planned(PlannedJob job) {
         Predicate<String> inOutputs = OutputLocations.within(job.outputs());
+        memos = job.memos();
+        remembersFiles =
+                job.plan().inputs().stream().allMatch(input -> input.files().isPresent())
+                        && job.plan().outputs().stream()
+                                .allMatch(output -> output.sink().isEmpty()
+                                        || TrackedSink.of(output.destination()).isPresent());
         splits = new ArrayList<>();
         for (InputSplit split : job.splits()) {
             List<FileSlice> others = split.slices().stream()
@@ -114,7 +127,7 @@ public final class RunStart implements SubmissionListener {
                 .toList()) {
             dead.add(new DeadRun(
                     same.filter(recovered -> recovered.run().equals(run)).isPresent(),
-                    appendsAfter(run, submission),
+                    (!remembersFiles || mayHaveSameRows(submission, run)) && appendsAfter(run, submission),
                     mayHaveSameRows(submission, run),
                     Recovery.commandAt(run.place())));
         }
@@ -145,7 +158,10 @@ public final class RunStart implements SubmissionListener {
     private boolean isRepeatable(JobSubmission submission) {
         return mirrors
                 || (!readsOutput && submission.outputs().stream().allMatch(RunStart::replaces))
-                || (sinks.groups().isEmpty() && !sites.allExist(results(submission)));
+                || (sinks.groups().isEmpty()
+                        && !sites.allExist(results(submission).stream()
+                                .filter(output -> !output.name().startsWith(RunIds.OUTPUT))
+                                .toList()));
     }
 
     /** Rejects may go elsewhere in each try, as a log does. */
@@ -207,7 +223,7 @@ public final class RunStart implements SubmissionListener {
 
     /** The commit of the job, for an engine without a master. */
     public DriverCommit commit(JobSubmission submission) {
-        return new DriverCommit(sites, run(submission));
+        return new DriverCommit(sites, run(submission), memos);
     }
 
     Run run(JobSubmission submission) {

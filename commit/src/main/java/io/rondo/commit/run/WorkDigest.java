@@ -3,6 +3,8 @@ package io.rondo.commit.run;
 import io.rondo.api.io.FileSlice;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.planned.io.Passwords;
+import io.rondo.engine.planned.targets.LoadWork;
+import io.rondo.engine.planned.targets.RunIds;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
@@ -17,8 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.zip.ZipFile;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
@@ -73,7 +73,9 @@ final class WorkDigest {
             }
         }
         for (OutputTarget output : outputs) {
-            parts.add("output " + output.uri());
+            if (!output.name().startsWith(RunIds.OUTPUT)) { // a dead run of 0.7.0 has no list beside its directory
+                parts.add("output " + output.uri());
+            }
         }
         for (InputSplit split : splits) {
             for (FileSlice slice : split.slices()) {
@@ -108,13 +110,9 @@ final class WorkDigest {
         }
     }
 
-    /** A jar that is built again has other times in it, so only the names and checksums of its entries count. */
     private static String contentOf(Artifact jar) {
-        try (ZipFile zip = new ZipFile(LocalStorage.path(jar.uri()).toFile())) {
-            return of(zip.stream()
-                    .map(entry -> entry.getName() + " " + entry.getSize() + " " + entry.getCrc())
-                    .sorted()
-                    .collect(Collectors.joining("\n")));
+        try {
+            return of(LoadWork.entriesOf(LocalStorage.path(jar.uri())));
         } catch (IOException e) {
             return jar.sha256(); // the job's tasks say what is wrong with it
         }

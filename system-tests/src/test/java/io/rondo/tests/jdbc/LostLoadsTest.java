@@ -63,7 +63,7 @@ class LostLoadsTest {
         String job = "j1-1-" + UUID.randomUUID();
         JobPlan plan = Plans.define(new RunIdsTest.Load(), List.of("events@" + url), Map.of());
         Participant tables = Participant.of(plan, job).get(0).withRunId(job);
-        tables.reserve(1, ClusterClaim.ofSinks(plan, List.of(), 0).line());
+        tables.reserve(1, ClusterClaim.ofSinks(plan, List.of(), 0).line(), List.of());
         String vote = tables.prepare(2, List.of(Map.of(0, write(url, "events", job))));
         tables.publish(3, vote);
         assertThrows(
@@ -95,7 +95,7 @@ class LostLoadsTest {
         String job = "j1-1-" + UUID.randomUUID();
         JobPlan plan = Plans.define(new RunIdsTest.Load(), List.of("events@" + url, "copies@" + url), Map.of());
         Participant tables = Participant.of(plan, job).get(0).withRunId(job);
-        tables.reserve(1, ClusterClaim.ofSinks(plan, List.of(), 0).line());
+        tables.reserve(1, ClusterClaim.ofSinks(plan, List.of(), 0).line(), List.of());
         Map<Integer, String> written = Map.of(0, write(url, "events", job), 1, write(url, "copies", job));
         String vote = steps > 1 ? tables.prepare(2, List.of(written)) : "";
         if (steps > 2) {

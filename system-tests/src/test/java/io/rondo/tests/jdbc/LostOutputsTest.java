@@ -97,7 +97,8 @@ class LostOutputsTest {
                     .withRunId("monday")
                     .reserve(
                             1,
-                            ClusterClaim.ofSinks(plan, List.of(further), output).line());
+                            ClusterClaim.ofSinks(plan, List.of(further), output).line(),
+                            List.of());
             try (var writer = sinksIn(directory.toString()).get(output).open(new Attempt(job, 0, 0, Event.class))) {
                 if (output < withRows) {
                     writer.write(null, new Event(1));

@@ -112,8 +112,7 @@ class RetriedLoadsTest {
         boolean plain = name.contains("plain");
         Path input = plain ? Path.of(targets, "input.csv") : Files.writeString(container.resolve(name + ".csv"), INPUT);
         try (Rondo rondo = Rondo.embedded()) {
-            Jobs jobs = rondo.setting("rondo.rejects", container.resolve(name).toString())
-                    .setting("rondo.reused-id", "fail"); // each try must be taken for a true retry
+            Jobs jobs = rondo.setting("rondo.rejects", container.resolve(name).toString());
             return (plain ? jobs : jobs.runId("scheduled__2024-05-01T00:00:00+00:00"))
                     .run(Load.class, input.toString(), targets, url, name);
         }
@@ -271,9 +270,8 @@ class RetriedLoadsTest {
             assertOnce(schema, name);
         }
         assertNothingLeft(schema);
-        retry(schema, "plain_ending");
-        assertEquals(
-                List.of("6"), schema.sql("SELECT count(*) FROM plain_ending"), "it appends again after a clean end");
+        assertTrue(retry(schema, "plain_ending").nothingNew(), "the table knows its file after a clean end");
+        assertOnce(schema, "plain_ending");
     }
 
     @Test

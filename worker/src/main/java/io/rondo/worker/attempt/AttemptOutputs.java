@@ -20,6 +20,7 @@ import io.rondo.engine.executed.io.OutputHost;
 import io.rondo.engine.executed.io.TaskOutputs;
 import io.rondo.engine.executed.resources.AttemptTimer.Work;
 import io.rondo.engine.planned.physical.StageGraph;
+import io.rondo.engine.recorded.CounterNames;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -31,6 +32,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,6 +69,9 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
 
     /** Aborts the uploads if the attempt gives up, which may be after its job was cleaned. */
     private final List<DiskWaits.Step> aborts = new ArrayList<>();
+
+    /** The outputs to which it adds files, if the job may keep a list beside them. */
+    private final BitSet filled = new BitSet();
 
     private int created;
     private int turns;
@@ -145,6 +150,9 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
         OutputTarget target = submission.outputs().get(output);
         if (incremental && target.kept() == Kept.OTHER_PARTITIONS) {
             replaced.writesTo(storages.of(target.uri()), directoryOf(target, path));
+        }
+        if (incremental && target.kept() == Kept.ALL) {
+            filled.set(output);
         }
         return new TimedOutputFile(listed(output, privateFile(target, path)), attempt.timer());
     }
@@ -308,6 +316,7 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
         attempt.timer().switchTo(Work.WRITING);
         Map<Integer, String> receipts = writers.prepare();
         replaced.count(counters);
+        filled.stream().forEach(output -> counters.put(CounterNames.FILLED + output, 1L));
         closing.await();
         ended = true;
         aborts.clear();

@@ -5,12 +5,14 @@ import io.rondo.commit.output.ChosenManifests;
 import io.rondo.commit.output.ClusterClaim;
 import io.rondo.engine.planned.io.Participant;
 import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment.RunOutput;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /** Runs one step of a sink's commit where the job's tasks run, since the committer is the job's own code. */
@@ -30,18 +32,22 @@ final class SinkStep {
         String receipt = Participant.of(plan, job).stream()
                 .filter(sinks -> sinks.outputs().get(0) == step.output())
                 .findFirst()
-                .map(sinks -> call(sinks, step, claim, environment))
+                .map(sinks -> call(sinks, step, claim, code.file(), environment))
                 .orElse("");
         return new Report.OutputDone(step.attempt(), receipt);
     }
 
     private static String call(
-            Participant sinks, RunOutput step, Supplier<ClusterClaim> claim, AttemptEnvironment environment) {
+            Participant sinks,
+            RunOutput step,
+            Supplier<ClusterClaim> claim,
+            JobFile file,
+            AttemptEnvironment environment) {
         String receipt = "";
         switch (step.action()) {
             case RESERVE -> {
                 FaultPoint.SINK_RESERVING.reached();
-                sinks.reserve(step.call(), claim.get().line());
+                sinks.reserve(step.call(), claim.get().line(), Objects.requireNonNullElse(file.memos(), List.of()));
                 FaultPoint.SINK_RESERVED.reached();
             }
             case PREPARE -> {

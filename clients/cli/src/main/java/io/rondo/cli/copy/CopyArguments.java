@@ -1,5 +1,6 @@
 package io.rondo.cli.copy;
 
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
@@ -8,6 +9,7 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -49,6 +51,20 @@ public final class CopyArguments extends OptionValues {
         return place.replaceFirst(
                 "^jdbc:sqlite:(file:)?+(?![/:])",
                 "$0" + Matcher.quoteReplacement(Path.of("").toAbsolutePath() + "/"));
+    }
+
+    /** The settings by which a target knows a copy of files again. The job's arguments depend on what the target has. */
+    public Map<String, String> ofLoad() {
+        return Location.isAddress(from)
+                ? Map.of()
+                : Map.of(
+                        JobPlan.LOAD_PARAMETERS,
+                        one("sheet").orElse(""),
+                        JobPlan.LOAD_CODE,
+                        Stream.of("type", "time-zone", "from-format", "format")
+                                .map(this::all)
+                                .toList()
+                                .toString());
     }
 
     /** Empty for files. */

@@ -28,6 +28,9 @@ public final class CounterNames {
     /** Begins a counter that names one of these partitions. A job has it for a few only. */
     public static final String REPLACED_PARTITION = REPLACED_PARTITIONS + " in ";
 
+    /** With the number of an output, the counter of the tasks that have appended files to it. Only a job with a list beside it needs that. */
+    public static final String FILLED = "rondo.tasks-appending-to-";
+
     /** The counter of the files whose beginning a map has read. */
     public static final String INPUT_FILES = "rondo.map-input-files";
 

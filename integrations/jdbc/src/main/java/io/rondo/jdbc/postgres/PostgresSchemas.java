@@ -36,6 +36,26 @@ final class PostgresSchemas {
                 OR (relname = 'rondo_commits' AND nspname = CAST(? AS name) AND NOT pg_table_is_visible(c.oid)))
               AND has_schema_privilege(n.oid, 'USAGE') AND has_table_privilege(c.oid, 'INSERT') ORDER BY 1""";
 
+    private static final String READABLE_MARKER_TABLES = """
+            SELECT format('%I.%I', nspname, relname) FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+            WHERE relname LIKE 'rondo_commits%' AND relkind = 'r' AND relname ~ '^rondo_commits(_[0-9a-f]{8})?$'
+              AND c.oid IS DISTINCT FROM to_regclass(?)
+              AND has_schema_privilege(n.oid, 'USAGE') AND has_table_privilege(c.oid, 'SELECT') ORDER BY 1""";
+
+    private static final String WRITERS_WITHOUT_SIGHT = """
+            SELECT DISTINCT coalesce(quote_ident(rolname), 'public')
+            FROM pg_class markers, pg_class target
+              CROSS JOIN aclexplode(coalesce(target.relacl, acldefault('r', target.relowner))) LEFT JOIN pg_roles r ON r.oid = grantee
+            WHERE markers.oid = to_regclass(?) AND target.oid = to_regclass(?) AND privilege_type = 'INSERT'
+              AND pg_has_role(markers.relowner, 'USAGE') AND NOT has_table_privilege(coalesce(rolname, 'public'), markers.oid, 'SELECT')""";
+
+    /** A restore gives out the same numbers again, but in another cluster or database. */
+    private static final String LASTING_NAME = """
+            SELECT (SELECT system_identifier FROM pg_control_system()) || '/' || oid || '/' || to_regclass(?)::oid
+            FROM pg_database WHERE datname = current_database()""";
+
+    private static final String MAY_ASK_FOR_CLUSTER = "SELECT has_function_privilege('pg_control_system()', 'EXECUTE')";
+
     private static final String FIND = """
             SELECT format('%I.%I', nspname, relname) FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
             WHERE relname = CAST(? AS name) AND (pg_table_is_visible(c.oid) OR pg_has_role(relowner, 'USAGE'))
@@ -144,6 +164,34 @@ final class PostgresSchemas {
         return usual
                 ? TableMarker.TABLE
                 : inHome(TableMarker.TABLE + "_" + RunLedger.digest(user()).substring(0, USER_DIGITS), targets);
+    }
+
+    /** As {@link Server#lastingName}. */
+    Optional<String> lastingName(String table) throws SQLException {
+        return session.query(row -> row.getBoolean(1), MAY_ASK_FOR_CLUSTER).get(0)
+                ? Optional.ofNullable(session.texts(LASTING_NAME, table).get(0))
+                : Optional.empty();
+    }
+
+    /** As {@link Server#readableMarkerTables}. */
+    List<String> readableMarkerTables(List<String> targets) throws SQLException {
+        return session.texts(READABLE_MARKER_TABLES, markerTable(targets));
+    }
+
+    /** As {@link Server#showMarkersToWriters}. */
+    void showMarkersToWriters(List<String> targets) throws SQLException {
+        String markers = markerTable(targets);
+        for (String target : targets) {
+            for (String role : session.texts(WRITERS_WITHOUT_SIGHT, markers, target)) {
+                try {
+                    session.execute("GRANT SELECT ON " + markers + " TO " + role);
+                } catch (SQLException e) { // of two grants at once, one fails
+                    if (session.texts(WRITERS_WITHOUT_SIGHT, markers, target).contains(role)) {
+                        throw e;
+                    }
+                }
+            }
+        }
     }
 
     /** As {@link Server#markerTables}. */

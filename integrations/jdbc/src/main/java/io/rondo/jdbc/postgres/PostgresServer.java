@@ -534,6 +534,21 @@ final class PostgresServer extends Server {
     }
 
     @Override
+    public List<String> readableMarkerTables(List<String> targets) throws SQLException {
+        return schemas.readableMarkerTables(targets);
+    }
+
+    @Override
+    public void showMarkersToWriters(List<String> targets) throws SQLException {
+        schemas.showMarkersToWriters(targets);
+    }
+
+    @Override
+    public Optional<String> lastingName(String table) throws SQLException {
+        return schemas.lastingName(table);
+    }
+
+    @Override
     public boolean qualifiesNames(List<String> targets) throws SQLException {
         return schemas.home(targets).isPresent() || !markerTable(targets).equals(TableMarker.TABLE);
     }

@@ -5,6 +5,7 @@ import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.io.PendingTables;
 import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.engine.planned.io.ServerLedger;
+import io.rondo.engine.planned.io.TableMemory;
 import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.jdbc.connection.Database;
 import io.rondo.jdbc.connection.Session;
@@ -137,14 +138,38 @@ public final class DatabaseLedger implements ServerLedger {
             List<String> written = qualified
                     ? List.of(name.text())
                     : Stream.concat(Stream.of(spelt), certain.stream()).toList();
-            all.put(database.nameOf(table), new Spellings(name.text(), written, certain, likely));
+            all.put(
+                    database.nameOf(table),
+                    new Spellings(
+                            name.text(), server.lastingName(table).orElse(name.text()), written, certain, likely));
         }
         return all;
     }
 
     @Override
     public List<String> keys(String prefix) throws IOException {
-        return call(server -> server.markedJobs(tables, prefix));
+        return call(server -> {
+            List<String> keys = new ArrayList<>(server.markedJobs(tables, prefix));
+            for (String ledger : othersWith(prefix, server)) {
+                keys.addAll(server.session.texts("SELECT job FROM " + ledger + " WHERE job LIKE ?", prefix + "%"));
+            }
+            return keys;
+        });
+    }
+
+    private List<String> othersWith(String key, Server server) throws SQLException {
+        return key.startsWith(TableMemory.PREFIX) ? server.readableMarkerTables(tables) : List.of();
+    }
+
+    private Optional<String> read(String key, Server server) throws SQLException {
+        Marker note = server.note(key, tables);
+        String stored = note.get(Marker.Field.RECEIPTS);
+        for (String ledger : stored == null ? othersWith(key, server) : List.<String>of()) {
+            stored = stored != null
+                    ? stored
+                    : new TableMarker(server, ledger, note.id, key, tables).get(Marker.Field.RECEIPTS);
+        }
+        return valueIn(stored);
     }
 
     @Override
@@ -154,7 +179,7 @@ public final class DatabaseLedger implements ServerLedger {
 
     @Override
     public Optional<String> get(String key) throws IOException {
-        return call(server -> valueIn(server.note(key, tables).get(Marker.Field.RECEIPTS)));
+        return call(server -> read(key, server));
     }
 
     @Override
@@ -164,8 +189,7 @@ public final class DatabaseLedger implements ServerLedger {
             List<String> some = keys.subList(from, Math.min(keys.size(), from + KEYS_OF_CALL));
             call(server -> {
                 for (String key : some) {
-                    valueIn(server.note(key, tables).get(Marker.Field.RECEIPTS))
-                            .ifPresent(value -> values.put(key, value));
+                    read(key, server).ifPresent(value -> values.put(key, value));
                 }
                 return null;
             });
@@ -194,6 +218,9 @@ public final class DatabaseLedger implements ServerLedger {
             note.createStore();
             if (note instanceof TableMarker row) { // a record that cannot be removed would stand for each later run
                 row.requireRemovable();
+                if (key.startsWith(TableMemory.PREFIX) && key.contains(TableMemory.HELD)) {
+                    server.showMarkersToWriters(tables);
+                }
             }
             server.transaction(() -> {
                 Optional<String> present = valueIn(note.lockNote());

@@ -177,6 +177,11 @@ public abstract class Server implements AutoCloseable {
         return List.of();
     }
 
+    /** A name that a table keeps when it is renamed, and that no other table ever has. Empty if the database has none. */
+    public Optional<String> lastingName(String table) throws SQLException {
+        return Optional.empty();
+    }
+
     /** In their order, by their bare names. */
     public abstract Map<String, SqlType> columns(String table) throws SQLException;
 
@@ -375,6 +380,14 @@ public abstract class Server implements AutoCloseable {
     public List<String> markerTables(List<String> targets) throws SQLException {
         return List.of(TableMarker.TABLE);
     }
+
+    /** The tables of markers beside those, which the user may at least read. */
+    public List<String> readableMarkerTables(List<String> targets) throws SQLException {
+        return List.of();
+    }
+
+    /** Lets all who may add rows to these targets read the user's table of markers, if they have others. Called outside a transaction. */
+    public void showMarkersToWriters(List<String> targets) throws SQLException {}
 
     /** Whether the notes of a job with these targets are read from other schemas too, and so must qualify all names. */
     public boolean qualifiesNames(List<String> targets) throws SQLException {

@@ -316,7 +316,7 @@ public enum SettingKey {
     /** @since 0.7.0 */
     REUSED_ID(
             "rondo.reused-id",
-            "warn",
+            "fail",
             SettingRule.oneOf("warn", "fail", "load"),
             "What a run does whose id has committed with other input files, or whose target has lost the rows since:"
                     + " warn and load nothing, fail, or load.");

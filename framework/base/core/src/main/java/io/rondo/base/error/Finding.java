@@ -17,6 +17,12 @@ public enum Finding {
     INPUT_ALL_BAD,
     /** A result depends on state of which several tasks would each have a part. */
     STATE_ACROSS_TASKS,
+    /** A target has the contents of an input file already. */
+    LOADED_BEFORE,
+    /** A target has rows of an input that the job's position does not count as read. */
+    POSITION_LOST,
+    /** A target lacks all rows that the job's position counts as read. */
+    TARGET_EMPTIED,
     /** A step needs to know its records' files, which it would lose on their way into one task. */
     FILES_LOST,
     /** The job's code reads a variable, a property or the like that its tasks will not have. */

@@ -31,7 +31,7 @@ public final class DirectCommit implements AutoCloseable {
     public void reserve() {
         for (Participant participant : participants) {
             toClean.add(participant);
-            participant.reserve(FIRST_CALL);
+            participant.reserve(FIRST_CALL, "", List.of());
         }
     }
 

@@ -42,11 +42,16 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * ID, JOB and TABLE are digests. A claim of 0.6.0 has only its tables, and its end has no value. A dead job's claim is
- * settled by whoever finishes or undoes that job.
+ * settled by whoever finishes or undoes that job. Claims go by a table's name, and expire. The id lasts as a {@link #memo}.
  */
 public final class IdClaims {
     /** Each version of an Iceberg table's metadata has all copies. */
     static final int MAX_COPIES = 1_000;
+
+    /** What to do about a run that holds a table. */
+    static final String WAY_ON =
+            "Wait for its end. If it ran without a cluster and has died, repeat it without a cluster, as the same"
+                    + " user and with the same URLs. If a cluster has lost it, run bin/rondo recover with its database or Iceberg table.";
 
     private static final String PREFIX = "id.";
     private static final String CLAIM = "claim";
@@ -128,7 +133,28 @@ public final class IdClaims {
         return claims;
     }
 
+    /** The memo by which a table remembers an id. */
+    public static Memo memo(String id, String input) {
+        return new Memo(
+                Memo.keyOf("id " + id), Memo.OF_ID, input + "," + URLEncoder.encode(id, StandardCharsets.UTF_8));
+    }
+
     List<Load> loads() throws IOException {
+        List<Load> loads = new ArrayList<>(claimed());
+        Set<Optional<String>> listed = loads.stream().map(Load::id).collect(Collectors.toSet());
+        for (TrackedSink table : tables) {
+            TableMemory.ids(ledger, table).stream()
+                    .map(found -> new Load(
+                            Optional.of(
+                                    URLDecoder.decode(found.memo().detail().split(",", 2)[1], StandardCharsets.UTF_8)),
+                            Optional.of(Instant.ofEpochMilli(found.millis()))))
+                    .filter(load -> !listed.contains(load.id()))
+                    .forEach(loads::add);
+        }
+        return loads;
+    }
+
+    private List<Load> claimed() throws IOException {
         List<Spellings> names = spellings();
         return read(PREFIX).stream()
                 .filter(claim -> names.stream().anyMatch(claim::has))
@@ -152,9 +178,25 @@ public final class IdClaims {
                 commits.add(new Commit(claim.noted(1).orElse(""), fate(claim, table)));
                 latest = Math.max(latest, claim.committed().orElseThrow());
             }
+            if (!held) {
+                Memo.Recollection memos =
+                        TableMemory.recall(ledger, table, Set.of(memo(id, "").key()));
+                held = memos.holder().isPresent() && own.isEmpty();
+                commits = withMemos(commits, memos.found());
+            }
             targets.add(new Target(table.target(), held ? Optional.of(taken(id, table)) : Optional.empty(), commits));
         }
         return new Found(targets, latest);
+    }
+
+    /** Where a claim and a memo tell of one load, the memo also knows of losses that the claim's marks do not show. */
+    private static List<Commit> withMemos(List<Commit> claimed, List<Memo.Recalled> memos) {
+        List<Commit> remembered = memos.stream()
+                .map(found -> new Commit(found.memo().detail().split(",", 2)[0], found.fate()))
+                .toList();
+        Set<String> inputs = remembered.stream().map(Commit::input).collect(Collectors.toSet());
+        return Stream.concat(remembered.stream(), claimed.stream().filter(commit -> !inputs.contains(commit.input())))
+                .toList();
     }
 
     private Fate fate(Claim claim, TrackedSink table) throws IOException {
@@ -236,6 +278,7 @@ public final class IdClaims {
 
     /** As {@link #settle}, for a job whose id is not known. */
     public static void settleAny(RunLedger ledger, String job, boolean committed) throws IOException {
+        TableMemory.settle(ledger, List.of(), job, committed, System.currentTimeMillis());
         List<String> keys = ledger.keys(PREFIX);
         for (String own : claimsOf(keys, job)) {
             if (ends(keys, committed ? COMMITTED : ABORTED)
@@ -305,7 +348,7 @@ public final class IdClaims {
     }
 
     /** A user may have the right to add rows and not to read them, and no commit depends on these answers. */
-    private static <T> T ask(TrackedSink table, Callable<T> question, T otherwise) {
+    static <T> T ask(TrackedSink table, Callable<T> question, T otherwise) {
         try {
             return question.call();
         } catch (Exception e) {
@@ -369,8 +412,6 @@ public final class IdClaims {
     }
 
     private static String taken(String id, TrackedSink table) {
-        return "Another run with the id " + id + " is writing to " + table.target()
-                + ". Wait for its end. If it ran without a cluster and has died, repeat it without a cluster, as the same"
-                + " user and with the same URLs. If a cluster has lost it, run bin/rondo recover with its database or Iceberg table.";
+        return "Another run with the id " + id + " is writing to " + table.target() + ". " + WAY_ON;
     }
 }

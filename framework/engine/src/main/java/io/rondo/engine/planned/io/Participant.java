@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,12 +49,8 @@ public final class Participant {
         void run(Committer committer) throws Exception;
     }
 
-    private interface ClaimStep<T> {
-        T run(IdClaims claims) throws IOException;
-    }
-
-    private interface ClaimChange {
-        void run(IdClaims claims) throws IOException;
+    private interface LedgerCall<T> {
+        T run() throws IOException;
     }
 
     private Participant(JobPlan plan, String job) {
@@ -160,7 +157,7 @@ public final class Participant {
 
     /** As {@link TrackedSink#ledger}. */
     public Optional<RunLedger> ledger(boolean create) {
-        List<TrackedSink> tables = tables().map(Map.Entry::getValue).toList();
+        List<TrackedSink> tables = trackedSinks();
         return tables.isEmpty()
                 ? Optional.empty()
                 : ConnectorFailure.calling(name(), () -> tables.get(0).ledger(tables, create));
@@ -168,8 +165,8 @@ public final class Participant {
 
     /** What its tables show of the job's run id. */
     public IdClaims.Found findRunId() {
-        return claims(false)
-                .map(claims -> take(claims, ledger -> ledger.find(runId)))
+        return ledger(false)
+                .map(ledger -> calling(() -> claimsIn(ledger).find(runId)))
                 .orElseGet(() -> new IdClaims.Found(
                         tables().map(table ->
                                         new Evidence.Target(table.getValue().target(), Optional.empty(), List.of()))
@@ -179,36 +176,47 @@ public final class Participant {
 
     /** Those that its tables remember, under any id. */
     public List<IdClaims.Load> loads() {
-        return claims(false).map(claims -> take(claims, IdClaims::loads)).orElse(List.of());
+        return ledger(false).map(ledger -> calling(claimsIn(ledger)::loads)).orElse(List.of());
     }
 
-    private Optional<IdClaims> claims(boolean create) {
-        return ledger(create)
-                .map(ledger ->
-                        new IdClaims(ledger, tables().map(Map.Entry::getValue).toList()));
+    private List<TrackedSink> trackedSinks() {
+        return tables().map(Map.Entry::getValue).toList();
     }
 
-    private void change(Optional<IdClaims> claims, ClaimChange change) {
-        claims.ifPresent(open -> take(open, ledger -> {
-            change.run(ledger);
-            return null;
-        }));
+    private IdClaims claimsIn(RunLedger ledger) {
+        return new IdClaims(ledger, trackedSinks());
     }
 
-    private <T> T take(IdClaims claims, ClaimStep<T> step) {
+    private <T> T calling(LedgerCall<T> call) {
         try {
-            return step.run(claims);
+            return call.run();
         } catch (IOException | UncheckedIOException | IllegalPlan e) {
             throw new ConnectorFailure(name(), e);
         }
     }
 
-    public void reserve(long call) {
-        reserve(call, "");
+    /** What one of its tables shows under some keys. */
+    public Memo.Recollection recall(int output, Set<String> keys) {
+        return ledger(false)
+                .map(ledger -> calling(
+                        () -> TableMemory.recall(ledger, tablesByOutput().get(output), keys)))
+                .orElse(Memo.Recollection.NONE);
     }
 
-    /** @param claim as in {@link ClaimingCommitter#reserve(String)} */
-    public void reserve(long call, String claim) {
+    private Map<Integer, TrackedSink> tablesByOutput() {
+        Map<Integer, TrackedSink> tables = new LinkedHashMap<>();
+        for (int i = 0; i < outputs.size(); i++) {
+            int output = outputs.get(i);
+            TrackedSink.of(sinks.get(i)).ifPresent(table -> tables.put(output, table));
+        }
+        return tables;
+    }
+
+    /**
+     * @param claim as in {@link ClaimingCommitter#reserve(String)}
+     * @param memos for all tables of the job
+     */
+    public void reserve(long call, String claim, List<Memo.ForTable> memos) {
         run(call, committer -> {
             if (committer instanceof ClaimingCommitter claiming) {
                 claiming.reserve(claim);
@@ -217,13 +225,19 @@ public final class Participant {
             }
         });
         // Last, since the cleaning of a sink whose reservation has failed may be given up.
-        change(
-                runId.isEmpty() ? Optional.empty() : claims(true),
-                claims -> claims.claim(
-                        runId,
-                        job,
-                        fixed.getOrDefault(JobPlan.LOAD_INPUT, ""),
-                        Long.parseLong(fixed.getOrDefault(JobPlan.LOAD_AFTER + outputs.get(0), "0"))));
+        ledger(!runId.isEmpty())
+                .ifPresent(ledger -> calling(() -> {
+                    if (!runId.isEmpty()) {
+                        claimsIn(ledger)
+                                .claim(
+                                        runId,
+                                        job,
+                                        fixed.getOrDefault(JobPlan.LOAD_INPUT, ""),
+                                        Long.parseLong(fixed.getOrDefault(JobPlan.LOAD_AFTER + outputs.get(0), "0")));
+                    }
+                    TableMemory.hold(ledger, tablesByOutput(), memos, job);
+                    return null;
+                }));
     }
 
     /** @param receipts of each task's chosen attempt, as {@code TaskOutputs.prepare} returns them */
@@ -248,11 +262,21 @@ public final class Participant {
 
     /** The outcome is recorded first, since nothing leads to the claim of a job that has cleaned up. */
     public void clean(long call, Optional<String> published) {
-        Optional<IdClaims> claims = runId.isEmpty() ? Optional.empty() : claims(false);
-        change(claims, ledger -> ledger.settle(runId, job, published.isPresent(), Instant.now()));
+        Optional<RunLedger> ledger = ledger(false);
+        ledger.ifPresent(open -> calling(() -> {
+            TableMemory.settle(open, trackedSinks(), job, published.isPresent(), System.currentTimeMillis());
+            if (!runId.isEmpty()) {
+                claimsIn(open).settle(runId, job, published.isPresent(), Instant.now());
+            }
+            return null;
+        }));
         FaultPoint.SINK_SETTLED.reached();
         run(call, committer -> committer.clean(published));
-        change(claims, ledger -> ledger.forgetOld(Instant.now()));
+        ledger.filter(any -> !runId.isEmpty())
+                .ifPresent(open -> calling(() -> {
+                    claimsIn(open).forgetOld(Instant.now());
+                    return null;
+                }));
     }
 
     private void run(long call, Action step) {

@@ -16,10 +16,10 @@ import java.util.UUID;
  * of lower-case letters, digits, dots and hyphens. Thread-safe.
  */
 public interface RunLedger {
-    /** How long a target remembers a run's id. */
+    /** How long a ledger keeps the claim of a job that has ended. Its table's {@link TableMemory} keeps the id. */
     Duration RETENTION = Duration.ofDays(30);
 
-    /** The most ids that a target remembers. The oldest are forgotten first. */
+    /** The most such claims. */
     int MAX_IDS = 10_000;
 
     /** A path within the target, beside which runs keep their records as they do beside an output. */
@@ -36,14 +36,15 @@ public interface RunLedger {
      * The names of a table in claims.
      *
      * @param full the one name that all spellings share
+     * @param identity stays if the table is renamed; its full name if the database has nothing better
      * @param written those that a new claim gets; a claim of 0.6.0 has only the first
      * @param certain those that mean only this table, and that new claims have
      * @param likely those that are taken for it in a claim of 0.6.0
      */
-    record Spellings(String full, List<String> written, List<String> certain, List<String> likely) {
+    record Spellings(String full, String identity, List<String> written, List<String> certain, List<String> likely) {
         /** Of a table that has only this name. */
         public static Spellings of(String name) {
-            return new Spellings(name, List.of(name), List.of(name), List.of(name));
+            return new Spellings(name, name, List.of(name), List.of(name), List.of(name));
         }
     }
 

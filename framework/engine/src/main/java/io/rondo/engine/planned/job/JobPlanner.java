@@ -11,6 +11,7 @@ import io.rondo.engine.planned.analysis.CopiedConstants;
 import io.rondo.engine.planned.analysis.EmittingThreads;
 import io.rondo.engine.planned.analysis.PlanEffects;
 import io.rondo.engine.planned.analysis.TaskCode;
+import io.rondo.engine.planned.io.Memo;
 import io.rondo.engine.planned.io.PathConnector;
 import io.rondo.engine.planned.listing.ReplacedInput;
 import io.rondo.engine.planned.physical.Stage;
@@ -68,6 +69,7 @@ public final class JobPlanner {
             List<PlannedOutput> outputs,
             Map<String, String> settings,
             List<PositionPiece> positions,
+            List<Memo.ForTable> memos,
             List<ReplacedInput> replacedInputs,
             List<StatefulSteps.Statefulness> state,
             TaskCode code,
@@ -130,6 +132,7 @@ public final class JobPlanner {
                 work.outputs(),
                 settings(graph, stateful, request.settings()),
                 work.positions(),
+                work.memos(),
                 work.replacedInputs(),
                 stateful.statefulness(),
                 code,

@@ -23,9 +23,20 @@ public final class ConsumedFiles {
         return unreadColumns;
     }
 
-    /** @param stamp as {@link io.rondo.engine.data.storage.Storage#stamp} gives it */
-    public record Version(long length, String stamp) {
-        /** As {@code equals}, whose generated code is slow until it is compiled. */
+    /**
+     * @param stamp as {@link io.rondo.engine.data.storage.Storage#stamp} gives it
+     * @param remembered whether the job's targets know the file's contents
+     */
+    public record Version(long length, String stamp, boolean remembered) {
+        public Version(long length, String stamp) {
+            this(length, stamp, false);
+        }
+
+        public Version asRemembered() {
+            return new Version(length, stamp, true);
+        }
+
+        /** Whether the file is unchanged. */
         public boolean isSame(Version other) {
             return length == other.length && stamp.equals(other.stamp);
         }

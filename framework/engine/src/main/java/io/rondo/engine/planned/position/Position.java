@@ -34,6 +34,8 @@ public record Position(
     /** How the names of the outputs that are positions begin. Those that a program gives have no space. */
     public static final String OUTPUT = "next position";
 
+    private static final String AGAIN = "again ";
+
     /** That of a first run. */
     public static final Position NONE = new Position("", Instant.EPOCH, Map.of(), Map.of());
 
@@ -55,6 +57,15 @@ public record Position(
     public boolean hasRead(String owner) {
         return sources.containsKey(owner)
                 || (files.containsKey(owner) && !files.get(owner).directories.isEmpty());
+    }
+
+    /** Notes that the next run is to read a file or a whole input even if the targets have it. */
+    public void wantAgain(String uriOrOwner) {
+        targets.put(AGAIN + uriOrOwner, "");
+    }
+
+    public boolean isWantedAgain(String uriOrOwner) {
+        return targets.containsKey(AGAIN + uriOrOwner);
     }
 
     public boolean exists() {

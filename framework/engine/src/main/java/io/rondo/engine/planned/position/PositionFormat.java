@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * source          OWNER    TEXT        (COLUMN TYPE READ)…
  * files           OWNER    COLUMN…          those that are not read
  * directory       URI      ABSENCES         of the input above
- * file            NAME     LENGTH   STAMP   in the directory above
+ * file            NAME     LENGTH   STAMP   in the directory above; then a plus if the targets remember it
  * crc32c          CHECKSUM                  of all lines before
  * </pre>
  *
@@ -72,9 +72,14 @@ public final class PositionFormat {
                             .toArray(String[]::new));
             files.directories.forEach((uri, directory) -> {
                 line(text, "directory", uri, Integer.toString(directory.absences()));
-                directory
-                        .files()
-                        .forEach((name, file) -> line(text, "file", name, Long.toString(file.length()), file.stamp()));
+                directory.files().forEach((name, file) -> {
+                    String length = Long.toString(file.length());
+                    if (file.remembered()) {
+                        line(text, "file", name, length, file.stamp(), "+");
+                    } else {
+                        line(text, "file", name, length, file.stamp());
+                    }
+                });
             });
         });
         byte[] lines = text.toString().getBytes(UTF_8);
@@ -146,7 +151,7 @@ public final class PositionFormat {
             List<String> line = fields(text.substring(start, end));
             String kind = line.get(0);
             if (kind.equals("file") && files != null) {
-                files.put(line.get(1), new Version(Long.parseLong(line.get(2)), line.get(3)));
+                files.put(line.get(1), new Version(Long.parseLong(line.get(2)), line.get(3), line.size() > 4));
             } else if (kind.equals("directory") && input != null) {
                 files = new LinkedHashMap<>();
                 input.directories.put(line.get(1), new Directory(Integer.parseInt(line.get(2)), files));

@@ -5,12 +5,13 @@ import java.util.Optional;
 
 /**
  * What is known of the earlier tries of a load. It grows while the job is prepared, since a load that is done should not
- * need its input any more: first the targets are asked, then the position, and last the job is compared with dead runs.
+ * need its input any more: first the targets are asked, then the position and the files, and last the job is compared with dead runs.
  *
  * @param id empty unless the submitter has given one
- * @param input a digest of the input files, of which only as much is given as is known; empty if there are no files to compare
+ * @param input an {@link InputDigest}; empty if there are no files to compare. For an incremental job it is {@link #NEW_FILES} or empty
  * @param targets those that remember ids
  * @param position present if the job has incremental inputs
+ * @param files what the targets have got of its files
  * @param repeatable whether running after a dead run of the same work does no harm
  * @param deadRuns those that have committed without an id, and whose success nobody has reported
  */
@@ -20,8 +21,12 @@ public record Evidence(
         Reuse reuse,
         List<Target> targets,
         Optional<Position> position,
+        Files files,
         boolean repeatable,
         List<DeadRun> deadRuns) {
+    /** The input of an incremental job that has files which no run has read. */
+    public static final String NEW_FILES = "new";
+
     /** What a run does whose id has committed, although it is no true retry. */
     public enum Reuse {
         WARN,
@@ -57,6 +62,19 @@ public record Evidence(
         public static final Position OPEN = new Position(true, false, "");
     }
 
+    /** @param skipping the command that skips it, or empty */
+    public record KnownFile(String file, String target, String skipping) {}
+
+    /**
+     * @param known some of the files whose contents a target has from this program, and that have not merely moved
+     * @param repeated whether all targets have all files from a run with the same code, arguments and untouched inputs
+     */
+    public record Files(List<KnownFile> known, boolean repeated) {
+        public static final int MAX_NAMED = 3;
+
+        public static final Files NONE = new Files(List.of(), false);
+    }
+
     /**
      * @param sameWork whether it had the job's program, arguments and input
      * @param sameTarget whether the job appends to one of its targets
@@ -70,22 +88,27 @@ public record Evidence(
         return new Evidence(
                 id,
                 "",
-                Reuse.WARN,
+                Reuse.FAIL,
                 List.of(),
                 incremental ? Optional.of(Position.OPEN) : Optional.empty(),
+                Files.NONE,
                 false,
                 List.of());
     }
 
     public Evidence withTargets(List<Target> found, String digest, Reuse asked) {
-        return new Evidence(id, digest, asked, found, position, repeatable, deadRuns);
+        return new Evidence(id, digest, asked, found, position, files, repeatable, deadRuns);
     }
 
     public Evidence withPosition(Optional<Position> found) {
-        return new Evidence(id, input, reuse, targets, found, repeatable, deadRuns);
+        return new Evidence(id, input, reuse, targets, found, files, repeatable, deadRuns);
+    }
+
+    public Evidence withFiles(Files found) {
+        return new Evidence(id, input, reuse, targets, position, found, repeatable, deadRuns);
     }
 
     public Evidence withDeadRuns(List<DeadRun> found, boolean harmless) {
-        return new Evidence(id, input, reuse, targets, position, harmless, found);
+        return new Evidence(id, input, reuse, targets, position, files, harmless, found);
     }
 }

@@ -1,7 +1,9 @@
 package io.rondo.engine.planned.runs;
 
 import io.rondo.base.error.ErrorCode;
+import io.rondo.base.error.Finding;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.engine.planned.runs.Evidence.Commit;
 import io.rondo.engine.planned.runs.Evidence.DeadRun;
 import io.rondo.engine.planned.runs.Evidence.Fate;
@@ -10,6 +12,7 @@ import io.rondo.engine.planned.runs.Evidence.Target;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Whether a load has run, and so what a further run of it does.
@@ -22,21 +25,55 @@ public record LoadDecision(Action action, String reason, boolean doubtful) {
         RUN,
         DONE,
         WAIT,
-        REFUSE
+        REFUSE,
+        /** Is refused, unless the user accepts {@link Finding#LOADED_BEFORE}. */
+        CONFIRM
     }
 
     private static final LoadDecision RUN = new LoadDecision(Action.RUN, "", false);
 
-    /** A pure function. An id goes before a position, and dead runs count only for a load that has neither. */
+    /** A pure function. An id goes before a position, and that before the files. Dead runs count only for a load without id and position. */
     public static LoadDecision of(Evidence load) {
         LoadDecision ofId = byId(load);
         if (ofId.action != Action.RUN) {
             return ofId;
         } else if (load.position().isPresent()) {
             Evidence.Position position = load.position().get();
-            return position.news() || position.due() ? ofId : new LoadDecision(Action.DONE, position.idle(), false);
+            if (!position.news() && !position.due()) {
+                return new LoadDecision(Action.DONE, position.idle(), false);
+            }
         }
-        return load.id().isEmpty() ? byDeadRuns(load) : ofId;
+        if (!load.id().isEmpty()) {
+            return ofId;
+        }
+        LoadDecision ofFiles = byFiles(load.files());
+        return ofFiles.action != Action.RUN || load.position().isPresent() ? ofFiles : byDeadRuns(load);
+    }
+
+    /** Two deliveries can be equal, so only the user knows whether known contents in another guise are to be loaded. */
+    private static LoadDecision byFiles(Evidence.Files files) {
+        if (files.repeated()) {
+            return new LoadDecision(
+                    Action.DONE,
+                    "The same job has loaded these files already, so it does not run again. To load them once more, give it a new --run-id.",
+                    false);
+        } else if (files.known().isEmpty()) {
+            return RUN;
+        }
+        Evidence.KnownFile first = files.known().get(0);
+        boolean several = files.known().size() > 1;
+        return new LoadDecision(
+                Action.CONFIRM,
+                first.target() + " has already got the contents of "
+                        + files.known().stream()
+                                .limit(Evidence.Files.MAX_NAMED)
+                                .map(Evidence.KnownFile::file)
+                                .collect(Collectors.joining(", "))
+                        + (files.known().size() > Evidence.Files.MAX_NAMED ? " and others" : "")
+                        + ". To skip " + (several ? "such a file, " : "it, ")
+                        + (first.skipping().isEmpty() ? "leave it out of the input" : "run " + first.skipping())
+                        + ". Loading it adds its rows a second time, as suits another delivery with equal contents.",
+                false);
     }
 
     private static LoadDecision byId(Evidence load) {
@@ -89,7 +126,7 @@ public record LoadDecision(Action action, String reason, boolean doubtful) {
     private static Optional<String> doubt(Evidence load, Target target) {
         List<Fate> fates = target.commits().stream()
                 .filter(commit ->
-                        commit.input().startsWith(load.input()) || load.input().startsWith(commit.input()))
+                        !load.input().equals(Evidence.NEW_FILES) && InputDigest.agree(commit.input(), load.input()))
                 .map(Commit::fate)
                 // People drain the outputs of incremental jobs, and a position tells of that itself.
                 .map(fate -> load.position().isPresent() && fate != Fate.REMOVED ? Fate.INTACT : fate)
@@ -139,6 +176,10 @@ public record LoadDecision(Action action, String reason, boolean doubtful) {
         return switch (action) {
             case RUN -> false;
             case DONE -> true;
+            case CONFIRM -> {
+                Warnings.refuse(Finding.LOADED_BEFORE, reason);
+                yield false;
+            }
             case WAIT -> throw RondoException.user(ErrorCode.OUTPUT_RESERVED, reason);
             case REFUSE ->
                 throw doubtful

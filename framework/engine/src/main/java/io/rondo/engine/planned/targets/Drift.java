@@ -1,6 +1,7 @@
 package io.rondo.engine.planned.targets;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.base.error.Finding;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.engine.planned.io.TrackedSource;
@@ -20,6 +21,9 @@ final class Drift {
     private final Set<String> gaps = new LinkedHashSet<>();
 
     private boolean mayRestart;
+
+    /** Whether a table is known to lack whole rows. */
+    private boolean lostRows;
 
     /** @param mayRestart as {@link Routes#isRepeatable} */
     Drift(String input, boolean mayRestart, boolean mirrored) {
@@ -87,13 +91,19 @@ final class Drift {
             mayRestart &= mirrored || finding != TrackedSink.Finding.DROPPED;
         }
         switch (finding) {
-            case DROPPED ->
+            case DROPPED -> {
                 gaps.add(target + (last.targets().containsKey(target) ? " has been dropped" : " does not exist"));
+                lostRows |= last.targets().containsKey(target);
+            }
             case EMPTIED -> {
+                lostRows = true;
                 gaps.add(target + " is empty");
                 mayRestart &= mirrored; // others may have taken its rows on, and would get them twice
             }
-            case ROLLED_BACK -> gaps.add(target + " has been rolled back");
+            case ROLLED_BACK -> {
+                gaps.add(target + " has been rolled back");
+                lostRows = true;
+            }
             case RESTORED -> {
                 if (mayRestart) {
                     gaps.add(target + " seems to have been restored");
@@ -109,7 +119,7 @@ final class Drift {
     }
 
     /**
-     * Tells the user of any gap, and returns whether the input must be read from its start to close it.
+     * Tells the user of any gap, refuses one of whole rows that it cannot close, and returns whether the input must be read from its start to close it.
      *
      * @param restart the command by which a user has that done
      */
@@ -120,12 +130,17 @@ final class Drift {
         String why = String.join(", and ", gaps);
         if (mayRestart) {
             Warnings.notice("Reading " + input + " from its start, since " + why + ".");
-        } else {
-            Warnings.give(
-                    "The output lacks older data of " + input + ", since " + why + ". This run reads only what is new."
-                            + " To load all again, empty the outputs to which the job adds those rows, and run "
-                            + restart + ".");
+            return true;
         }
-        return mayRestart;
+        String gap = "The output lacks older data of " + input + ", since " + why + ". This run "
+                + (lostRows ? "would read" : "reads")
+                + " only what is new. To load all again, empty the outputs to which the job adds those rows, and run "
+                + restart + ".";
+        if (lostRows) {
+            Warnings.refuse(Finding.TARGET_EMPTIED, gap);
+        } else {
+            Warnings.give(gap);
+        }
+        return false;
     }
 }

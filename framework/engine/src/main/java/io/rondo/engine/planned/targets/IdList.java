@@ -8,7 +8,9 @@ import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.HiddenNames;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.io.IdClaims;
-import io.rondo.engine.planned.io.RunLedger;
+import io.rondo.engine.planned.io.Memo;
+import io.rondo.engine.planned.io.Memo.Recalled;
+import io.rondo.engine.planned.io.Memo.Recollection;
 import io.rondo.engine.planned.listing.InputFiles;
 import io.rondo.engine.planned.listing.ListedFiles;
 import io.rondo.engine.planned.position.Position;
@@ -19,9 +21,10 @@ import io.rondo.engine.recorded.CounterNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,17 +32,35 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The run ids beside a directory or file, as one look has found them. They are stored as a {@link Position} is: the list is
+ * The run ids and {@link Memo}s beside a directory or file, as one look has found them. They are stored as a {@link Position} is: the list is
  * one more output of a job, so it changes with the job's decision, and its reservation keeps a second run out.
  *
  * <p>Each id is a source, with its time as the text. It is also a target, whose state has a word {@code
  * TRACE:SUBMISSION:INPUT} for each commit. A list of 0.6.0 has no targets.
+ *
+ * <p>The memos are the state of a target without a name: the last load's place among its job's outputs, and then {@code ;MEMO LOAD} for each.
+ * LOAD is the submission that the load's files have in their names, or a dash if it has added none. The last load wrote the list before it had
+ * run, and so has a question mark.
  */
 public record IdList(Storage storage, String directory, Position ids, boolean reserved) {
     private static final Pattern TAGGED = Pattern.compile("-\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     /** The counter of the records in all outputs, and so of the rejects too. */
     private static final String WRITTEN = "rondo.output-records";
+
+    private static final String MEMOS = "";
+    private static final String LAST_LOAD = " ?";
+    private static final String NO_FILES = "-";
+
+    /**
+     * One more load.
+     *
+     * @param id empty if it has none
+     * @param adds whether it leaves the earlier files in place
+     * @param alone whether the job has no other output
+     * @param output the directory's place among the job's outputs
+     */
+    record Load(String id, String input, boolean adds, boolean alone, int output, Set<Memo> memos) {}
 
     /** By what the files of a load are known. The names are stored. */
     enum Trace {
@@ -96,9 +117,19 @@ public record IdList(Storage storage, String directory, Position ids, boolean re
         boolean reserved = list.isReserved(); // the run that holds it may not have published all its outputs yet
         if (!reserved && !ids.targets().isEmpty()) {
             byte[] success = list.success();
-            ids.targets().replaceAll((id, words) -> words(notes(words).map(note -> note.completedBy(success))));
+            ids.targets()
+                    .replaceAll((id, words) -> id.equals(MEMOS)
+                            ? completed(words, success)
+                            : words.contains("::")
+                                    ? words(notes(words).map(note -> note.completedBy(success)))
+                                    : words);
         }
         return new IdList(storage, directory, ids, reserved);
+    }
+
+    private static String completed(String memos, byte[] success) {
+        boolean added = Note.counter(success, CounterNames.FILLED + memos.split(";", 2)[0]) > 0;
+        return memos.replace(LAST_LOAD, " " + (added ? ListedFiles.submission(success) : NO_FILES));
     }
 
     private static Stream<Note> notes(String words) {
@@ -108,7 +139,7 @@ public record IdList(Storage storage, String directory, Position ids, boolean re
     }
 
     private static String words(Stream<Note> notes) {
-        return notes.limit(RunLedger.MAX_IDS).map(Note::word).collect(Collectors.joining(" "));
+        return notes.map(Note::word).collect(Collectors.joining(" "));
     }
 
     public List<IdClaims.Load> loads() {
@@ -117,16 +148,64 @@ public record IdList(Storage storage, String directory, Position ids, boolean re
                 .toList();
     }
 
+    private Optional<String> holder() {
+        return reserved
+                ? Optional.of("Another run is writing to " + LocalStorage.readable(directory) + ". Wait for its end."
+                        + " If it ran without a cluster and has died, or a cluster has lost it, run bin/rondo recover "
+                        + ShellWords.path(LocalStorage.readable(of(directory))) + ".")
+                : Optional.empty();
+    }
+
+    /** What it shows under some keys. */
+    Recollection recall(Set<String> keys) {
+        String memos = reserved ? "" : ids.targets().getOrDefault(MEMOS, "");
+        List<String[]> lines = new ArrayList<>();
+        for (int at = memos.indexOf(';') + 1; at > 0; at = memos.indexOf(';', at) + 1) {
+            if (keys.contains(memos.substring(at, at + Memo.KEY_DIGITS))) {
+                int end = memos.indexOf(';', at);
+                lines.add(memos.substring(at, end < 0 ? memos.length() : end).split(" ", -1));
+            }
+        }
+        Set<String> missing = lines.stream().map(words -> words[3]).collect(Collectors.toSet());
+        Fate ofMissing = missing.isEmpty() ? Fate.INTACT : strikeOffPresent(missing);
+        return new Recollection(
+                lines.stream()
+                        .map(words -> new Recalled(
+                                Memo.parse(words),
+                                missing.contains(words[3]) ? ofMissing : Fate.INTACT,
+                                !words[3].equals(NO_FILES),
+                                0))
+                        .toList(),
+                holder(),
+                0);
+    }
+
+    /** Leaves the loads of which the directory has no file, and returns what has become of those. */
+    private Fate strikeOffPresent(Set<String> loads) {
+        String uri = directory.replaceFirst("/$", "");
+        try {
+            if (!BucketLayout.isTaken(storage, uri)) {
+                return Fate.REMOVED;
+            }
+            loads.remove(NO_FILES);
+            hasFile(uri, name -> {
+                TAGGED.matcher(name)
+                        .results()
+                        .forEach(tag -> loads.remove(tag.group().substring(1)));
+                return loads.isEmpty();
+            });
+            return Fate.REPLACED;
+        } catch (IOException e) {
+            throw RondoException.user(
+                    "output-unusable", "The output " + LocalStorage.readable(directory) + " cannot be listed: " + e, e);
+        }
+    }
+
     /** What it shows of an id. */
     Target find(String id) {
         String name = LocalStorage.readable(directory);
         if (reserved) {
-            return new Target(
-                    name,
-                    Optional.of("Another run is writing to " + name + ". Wait for its end."
-                            + " If it ran without a cluster and has died, or a cluster has lost it, run bin/rondo recover "
-                            + ShellWords.path(LocalStorage.readable(of(directory))) + "."),
-                    List.of());
+            return new Target(name, holder(), List.of());
         }
         Stream<Note> notes = ids.sources().containsKey(id) && !ids.targets().containsKey(id)
                 ? Stream.of(new Note(Trace.UNKNOWN, "", ""))
@@ -172,34 +251,33 @@ public record IdList(Storage storage, String directory, Position ids, boolean re
         return false;
     }
 
-    /**
-     * The list after one more load.
-     *
-     * @param adds whether it leaves the earlier files in place
-     * @param alone whether the job has no other output
-     */
-    Position with(String id, String input, boolean adds, boolean alone) {
+    /** The list after one more load. */
+    Position with(Load load) {
         Position next = Position.begin();
-        Instant oldest = next.time().minus(RunLedger.RETENTION);
-        next.sources().put(id, next.time().toString());
-        ids.sources().entrySet().stream()
-                .filter(entry -> !entry.getKey().equals(id)
-                        && !Instant.parse(entry.getValue()).isBefore(oldest))
-                .sorted(Map.Entry.<String, String>comparingByValue().reversed())
-                .limit(RunLedger.MAX_IDS - 1L)
-                .forEachOrdered(entry -> next.sources().put(entry.getKey(), entry.getValue()));
-        Trace trace = adds ? Trace.ADDED : Trace.WHOLE;
-        Note own = new Note(alone ? trace : Trace.UNKNOWN, "", input);
+        if (!load.id.isEmpty()) {
+            next.sources().put(load.id, next.time().toString());
+        }
+        ids.sources().forEach(next.sources()::putIfAbsent);
+        Note own = new Note(!load.alone ? Trace.UNKNOWN : load.adds ? Trace.ADDED : Trace.WHOLE, "", load.input);
         for (String known : next.sources().keySet()) {
-            Stream<Note> earlier = notes(ids.targets().get(known))
-                    .map(note -> adds || note.trace() == Trace.NO_ROWS
-                            ? note
-                            : new Note(Trace.REPLACED, note.submission(), note.input()));
-            String words = words(known.equals(id) ? Stream.concat(Stream.of(own), earlier) : earlier);
-            if (!words.isEmpty()) {
-                next.targets().put(known, words);
+            String earlier = ids.targets().get(known);
+            if (!load.adds && earlier != null) {
+                earlier = words(notes(earlier)
+                        .map(note -> note.trace() == Trace.NO_ROWS
+                                ? note
+                                : new Note(Trace.REPLACED, note.submission(), note.input())));
+            }
+            if (known.equals(load.id)) {
+                next.targets().put(known, own.word() + (earlier == null ? "" : " " + earlier));
+            } else if (earlier != null) {
+                next.targets().put(known, earlier);
             }
         }
+        String kept = load.adds ? ids.targets().getOrDefault(MEMOS, "") : "";
+        StringBuilder memos = new StringBuilder().append(load.output);
+        memos.append(kept, kept.contains(";") ? kept.indexOf(';') : kept.length(), kept.length());
+        load.memos.forEach(memo -> memos.append(';').append(memo.text()).append(LAST_LOAD));
+        next.targets().put(MEMOS, memos.toString());
         return next;
     }
 }

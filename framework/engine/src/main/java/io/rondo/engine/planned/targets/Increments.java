@@ -22,6 +22,7 @@ import io.rondo.engine.planned.job.PlannedOutput;
 import io.rondo.engine.planned.job.SourceCalls;
 import io.rondo.engine.planned.job.Workload;
 import io.rondo.engine.planned.listing.GlobPattern;
+import io.rondo.engine.planned.listing.InputFiles;
 import io.rondo.engine.planned.listing.InputFiles.Found;
 import io.rondo.engine.planned.listing.JobListing;
 import io.rondo.engine.planned.position.ConsumedFiles;
@@ -34,6 +35,7 @@ import io.rondo.engine.planned.runs.Evidence;
 import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.reject.FailOn;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,6 +60,8 @@ final class Increments {
     private final Function<String, Storage> storages;
     private final PathResolution paths;
     private final JobListing listing;
+    private final Memories memories;
+    private final KnownFiles known;
     private final SourceCalls sources;
     private final long splitBytes;
 
@@ -70,7 +74,7 @@ final class Increments {
     private final List<Move> moves = new ArrayList<>();
 
     /** By the URI of their position; empty unless the job is to run. */
-    private final Map<String, AppendedOutputs> appended = new LinkedHashMap<>();
+    private final Map<String, PositionTraces> traces = new LinkedHashMap<>();
 
     private final List<String> waiting = new ArrayList<>();
 
@@ -97,7 +101,11 @@ final class Increments {
             Map<Integer, String> positions,
             Function<String, Storage> storages,
             PathResolution paths,
-            JobListing listing) {
+            JobListing listing,
+            Memories memories,
+            KnownFiles known) {
+        this.memories = memories;
+        this.known = known;
         this.plan = job.plan();
         this.settings = job.request().settings();
         this.storages = storages;
@@ -145,8 +153,7 @@ final class Increments {
             requireOwners(last, numbers, directory);
             Move move = new Move(uri, last.id(), Position.begin(), new ArrayList<>());
             if (purpose == Purpose.RUN) {
-                appended.put(uri, new AppendedOutputs(directory.toString(), last, move.next()));
-                numbers.forEach(number -> inspectDirectories(number, appended.get(uri), last));
+                traces.put(uri, new PositionTraces(memories, directory, last, move.next()));
             }
             Map<String, List<Integer>> byOwner = numbers.stream()
                     .collect(Collectors.groupingBy(this::owner, LinkedHashMap::new, Collectors.toList()));
@@ -162,14 +169,34 @@ final class Increments {
         }
         readings.forEach(Reading::fixEnd);
         readings.forEach(reading -> news.add(reading.source == null ? reading.ofFiles() : reading.ofSource()));
-        appended.values().forEach(outputs -> outputs.tell(news.stream().anyMatch(News::any)));
     }
 
-    private void inspectDirectories(int number, AppendedOutputs outputs, Position last) {
-        routes.directoriesOf(number).forEach((path, mode) -> {
-            String uri = paths.outputUri(path);
-            outputs.addDirectory(storages.apply(uri), uri, mode, last.hasRead(owner(number)));
-        });
+    /** Whether a position that exists lacks files of its input. It is the only question to this object. */
+    boolean lacksFiles() {
+        inputs.values()
+                .forEach(numbers ->
+                        numbers.removeIf(number -> input(number).files().isEmpty()));
+        inputs.entrySet()
+                .removeIf(position ->
+                        !new PositionDirectory(storages.apply(position.getKey()), position.getKey()).exists());
+        try {
+            find(Purpose.EXPLAIN);
+        } catch (RondoException | IllegalPlan unknown) {
+            return false;
+        }
+        return news.stream().anyMatch(News::any);
+    }
+
+    /** Empty if it cannot be listed, which the check of the job's outputs reports, unless nothing is new. */
+    private Optional<Boolean> hasFiles(String uri) {
+        Storage storage = storages.apply(uri);
+        try {
+            return Optional.of(
+                    storage.stat(uri).filter(Storage.Entry::directory).isPresent()
+                            && storage.list(uri).stream().anyMatch(child -> !InputFiles.hidden(storage.name(child))));
+        } catch (IOException | RondoException unreadable) {
+            return Optional.empty();
+        }
     }
 
     private Duration minAge() {
@@ -285,12 +312,31 @@ final class Increments {
                             tables.stream().anyMatch(table -> table.effect() == TrackedSink.Effect.UPSERTS));
                 }
             }
+            if (!explains && !marks) {
+                inspectDirectories();
+            }
             if (!explains) {
                 SinkCalls.ask(storages, () -> tables.forEach(table -> inspect(table, drift)));
             }
             if (resumes && drift.restarts(PositionCommands.of("set", path, owner, PositionCommands.START))) {
                 from = Optional.empty();
             }
+        }
+
+        private void inspectDirectories() {
+            numbers.stream()
+                    .flatMap(number -> routes.directoriesOf(number).stream())
+                    .map(paths::outputUri)
+                    .distinct()
+                    .forEach(uri -> compare(LocalStorage.readable(uri), hasFiles(uri)));
+        }
+
+        /** Refuses a target that disagrees with the position. */
+        private void compare(String target, Optional<Boolean> hasRows) {
+            Optional<Integer> output = known.outputsOf(numbers).stream()
+                    .filter(remembering -> memories.nameOf(remembering).equals(target))
+                    .findFirst();
+            traces.get(move.uri()).check(target, output, owner, source == null, known.reader(), hasRows);
         }
 
         /** A note has the table's state, and then a line for each written column, since a failed run may have added one. */
@@ -307,9 +353,12 @@ final class Increments {
             } else if (state.finding() == TrackedSink.Finding.INTACT) { // else the next run would undo the mark
                 move.next().targets().put(target, "");
             }
-            drift.add(target, state.finding(), last);
-            if (!marks && table.effect() == TrackedSink.Effect.ADDS) {
-                appended.get(move.uri()).addTable(target, state, last.hasRead(owner));
+            boolean adds = table.effect() == TrackedSink.Effect.ADDS;
+            if (!marks && adds) {
+                compare(target, state.hasRows());
+            }
+            if (!adds || state.hasRows().orElse(true) || !PositionTraces.knows(last, target)) {
+                drift.add(target, state.finding(), last);
             }
             if (noted.size() > 1 && !columns.lines().allMatch(noted.subList(1, noted.size())::contains)) {
                 drift.add(target, TrackedSink.Finding.LACKS_COLUMNS, last);
@@ -346,6 +395,11 @@ final class Increments {
                     new Uploads(input.paths(), minAge(), Instant.now()),
                     path);
             found.pass(new TreeSet<>(listed.expired()), consumed, last.exists() && !marks);
+            if (!marks && !explains && !known.outputsOf(numbers).isEmpty()) {
+                found.drop(returned(found, listed.files(), consumed));
+            } else if (!marks && known.outputsOf(numbers).isEmpty()) {
+                found.warnOfRepeats(consumed);
+            }
             numbers.forEach(number -> files.put(number, found.files()));
             if (!marks) {
                 List<Input<?, ?>> reads = numbers.stream()
@@ -356,13 +410,39 @@ final class Increments {
             }
             move.next().files().put(owner, found.next());
             move.changes().add(found.marked(owner));
-            if (found.changed()) {
+            if (found.changed() || !found.returned().isEmpty()) {
                 overdue.add(move.uri());
             }
             waiting.addAll(found.waiting());
             List<String> uris =
                     found.files().stream().map(one -> one.file().uri()).toList();
             return new News(input.name(), path, reserved, !uris.isEmpty(), found.summary(), uris);
+        }
+
+        /** The new files that the targets have got under another name, or before they went away. */
+        private List<Found> returned(NewFiles found, List<Found> listed, ConsumedFiles consumed) {
+            if (traces.get(move.uri()).startsOver() || last.isWantedAgain(owner)) {
+                return List.of();
+            }
+            String skipping = last.exists() ? PositionCommands.of("mark-read", path) : "";
+            Map<String, String> originals = found.repeats(consumed);
+            Map<String, Found> byUri = new HashMap<>();
+            (originals.isEmpty() ? List.<Found>of() : listed)
+                    .forEach(file -> byUri.put(file.file().uri(), file));
+            List<Found> returned = new ArrayList<>();
+            List<Found> others = new ArrayList<>();
+            for (Found file : found.files()) {
+                String uri = file.file().uri();
+                String original = originals.get(uri);
+                if (consumed.find(uri).isEmpty() && !last.isWantedAgain(uri)) {
+                    boolean same = original != null
+                            && known.isSame(
+                                    numbers, file, original, Optional.ofNullable(byUri.get(original)), skipping);
+                    (same ? returned : others).add(file);
+                }
+            }
+            returned.addAll(known.returned(numbers, others, skipping));
+            return returned;
         }
 
         News ofSource() {

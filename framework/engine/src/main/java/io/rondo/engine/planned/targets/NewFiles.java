@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,8 +29,10 @@ import java.util.TreeMap;
  * @param old how many of the listed files are left out since they were read before
  * @param waiting the files that are left out since they may still be growing
  * @param changed whether a file has changed since it was read
+ * @param returned the files that are left out since the targets have got them
  */
-record NewFiles(List<Found> files, ConsumedFiles next, int old, List<String> waiting, boolean changed) {
+record NewFiles(
+        List<Found> files, ConsumedFiles next, int old, List<String> waiting, boolean changed, List<String> returned) {
     private static final int MAX_NAMED = 3;
 
     /** What a run does with a file that has changed since it was read. */
@@ -66,7 +69,7 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, List<String> wai
                 }
                 continue;
             }
-            next.add(uri, now);
+            next.add(uri, before.filter(now::isSame).orElse(now));
             if (changed) {
                 changes.add(change(uri, before.get(), now));
             }
@@ -84,10 +87,24 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, List<String> wai
                     + some(overdue)
                     + " If such a file is whole, close it, or give it its final name or its right time.");
         }
-        warnOfRepeats(files, next, consumed);
+
         next.keepUnseen(consumed);
         next.unreadColumns().addAll(consumed.unreadColumns());
-        return new NewFiles(files, next, old, waiting, !changes.isEmpty());
+        return new NewFiles(files, next, old, waiting, !changes.isEmpty(), new ArrayList<>());
+    }
+
+    /** Leaves some files out, and notes that the targets remember all those that were new. */
+    void drop(List<Found> known) {
+        for (Found found : files) {
+            next.add(
+                    found.file().uri(),
+                    next.find(found.file().uri()).orElseThrow().asRemembered());
+        }
+        files.removeAll(new HashSet<>(known));
+        known.forEach(found -> returned.add(LocalStorage.readable(found.file().uri())));
+        if (!returned.isEmpty()) {
+            Warnings.notice("Not read, since an earlier run has loaded the same file: " + some(returned));
+        }
     }
 
     /**
@@ -106,8 +123,11 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, List<String> wai
         }
     }
 
-    /** A file that was moved, linked or copied with its time has a new name, and its rows would count twice. */
-    private static void warnOfRepeats(List<Found> files, ConsumedFiles next, ConsumedFiles consumed) {
+    /**
+     * The new files that are links to others, or that have the length and stamp of one which no target remembers, each with the URI of that
+     * one. They may have been moved, or copied with their time.
+     */
+    Map<String, String> repeats(ConsumedFiles consumed) {
         Map<Version, List<String>> alike = new HashMap<>();
         for (Found found : files) {
             String uri = found.file().uri();
@@ -126,6 +146,12 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, List<String> wai
                 }
             });
         }
+        return originals;
+    }
+
+    /** For a job whose targets remember no files. */
+    void warnOfRepeats(ConsumedFiles consumed) {
+        Map<String, String> originals = repeats(consumed);
         if (!originals.isEmpty()) {
             List<String> pairs = originals.entrySet().stream()
                     .map(pair -> LocalStorage.readable(pair.getKey()) + " (as " + LocalStorage.readable(pair.getValue())
@@ -194,7 +220,7 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, List<String> wai
     String summary() {
         long bytes = files.stream().mapToLong(found -> found.file().length()).sum();
         return Quantities.count(files.size(), "new file") + " with " + Quantities.bytes(bytes) + ", beside "
-                + Quantities.count(old, "file") + " read before"
+                + Quantities.count(old + returned.size(), "file") + " read before"
                 + (waiting.isEmpty() ? "" : " and " + waiting(waiting.size()));
     }
 

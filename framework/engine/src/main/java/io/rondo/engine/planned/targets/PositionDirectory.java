@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.targets;
 
+import io.rondo.api.io.OutputFile;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.ShellWords;
 import io.rondo.engine.data.disk.LocalStorage;
@@ -15,10 +16,12 @@ import io.rondo.engine.planned.position.PositionCommands;
 import io.rondo.engine.planned.position.PositionFormat;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * The place of a position: an output that each run overwrites, with one file and {@code _SUCCESS}. Jobs write it as they
@@ -91,6 +94,13 @@ public final class PositionDirectory {
     }
 
     RondoException moved() {
+        if (uri.endsWith(".rondo-" + HiddenNames.IDS)) {
+            return RondoException.user(
+                    "position-moved",
+                    "The list of loads " + this
+                            + " is not as the submitter has found it: another run has committed, or the submitter"
+                            + " does not see that directory. This run has written nothing. Run it again where the directory can be seen.");
+        }
         return RondoException.user(
                 "position-moved",
                 "The position " + this + " has moved since this run read it: another run has committed, or it"
@@ -132,9 +142,37 @@ public final class PositionDirectory {
         }
     }
 
+    /** A file that tells a reset from a position that is lost. Each reset writes it anew. */
+    public String resetMarker() {
+        return HiddenNames.beside(uri.replaceFirst("/$", "")) + "was-reset";
+    }
+
+    /** Stands for the last reset, if there was one. */
+    Optional<String> lastReset() {
+        try {
+            Optional<Entry> marker = storage.stat(resetMarker());
+            return marker.isEmpty() ? Optional.empty() : Optional.of(storage.stamp(marker.get()));
+        } catch (IOException e) {
+            throw failed(e);
+        }
+    }
+
+    private void markReset() throws IOException {
+        byte[] unique = UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8);
+        if (storage instanceof BucketStorage bucket) {
+            bucket.put(resetMarker(), unique);
+            return;
+        }
+        ((OutputStorage) storage).deleteTree(resetMarker());
+        try (OutputFile marker = ((OutputStorage) storage).create(resetMarker())) {
+            marker.write(unique, 0, unique.length);
+        }
+    }
+
     /** Removes a position outside the store that the caller has reserved. If interrupted, it may leave it damaged. */
     public void remove() {
         try {
+            markReset();
             if (storage instanceof BucketStorage bucket) {
                 bucket.delete(files(uri).stream().map(Entry::uri).toList());
                 return;

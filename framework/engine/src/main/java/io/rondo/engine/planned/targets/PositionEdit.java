@@ -74,6 +74,9 @@ public final class PositionEdit {
             String owner = input.map(this::named).orElseGet(() -> known(input));
             next.sources().remove(owner);
             next.files().put(owner, new ConsumedFiles());
+            if (last.files().containsKey(owner)) {
+                next.wantAgain(owner);
+            }
             changes.add("Nothing of " + owner + " counts as read.");
             return done();
         }
@@ -98,7 +101,11 @@ public final class PositionEdit {
             next.files()
                     .replaceAll((owner, files) -> files.without(file -> {
                         String name = LocalStorage.readable(file);
-                        return MovedFiles.isWithin(name, gone) && changes.add(name + " counts as new.");
+                        if (!MovedFiles.isWithin(name, gone)) {
+                            return false;
+                        }
+                        next.wantAgain(file);
+                        return changes.add(name + " counts as new.");
                     }));
             if (changes.size() == before) {
                 throw refusal("has no file " + gone + ". "
@@ -108,8 +115,14 @@ public final class PositionEdit {
         return done();
     }
 
-    /** Counts the files that an input has as read, except those that are being uploaded. */
+    /** Counts the files that an input has as read, except those that are being uploaded; or only those at a path within an input. */
     public Move markRead(Optional<String> input) {
+        if (input.isPresent() && last.exists() && !last.owners().contains(named(input.get()))) {
+            Optional<Move> some = markWithin(LocalStorage.readable(resolve.apply(input.get())));
+            if (some.isPresent()) {
+                return some.get();
+            }
+        }
         String owner = last.exists() || input.isEmpty() ? known(input) : ownerOf(input.get());
         if (last.sources().containsKey(owner)) {
             throw refusal("belongs to " + owner + ", whose end only its program can find. So "
@@ -124,6 +137,21 @@ public final class PositionEdit {
         next.files().put(owner, found.next());
         changes.add(found.marked(owner));
         return done();
+    }
+
+    private Optional<Move> markWithin(String path) {
+        next.files().replaceAll((owner, read) -> {
+            ConsumedFiles more = read.without(none -> false);
+            for (Found found : list(parts(owner), true)) {
+                String name = LocalStorage.readable(found.file().uri());
+                if (MovedFiles.isWithin(name, path)) {
+                    more.add(found.file().uri(), NewFiles.version(found));
+                    changes.add(name + " counts as read.");
+                }
+            }
+            return more;
+        });
+        return changes.isEmpty() ? Optional.empty() : Optional.of(done());
     }
 
     /** The input that is named, or the only one. */

@@ -17,11 +17,11 @@ import io.rondo.engine.recorded.reject.RejectingMapper;
 import io.rondo.engine.recorded.reject.SinkScreen;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -131,6 +131,33 @@ final class Routes {
         return ends.stream().filter(end -> end.origins.all.get(input));
     }
 
+    /** The inputs whose rows the job adds to each of its outputs, by the outputs' places in the plan. */
+    Map<Integer, BitSet> added() {
+        BitSet ofAll = new BitSet();
+        ends.stream()
+                .filter(end -> end.output.filter(OutputPlan::main).isPresent())
+                .forEach(end -> ofAll.or(end.origins.main));
+        Map<Integer, BitSet> added = new TreeMap<>();
+        for (End end : ends) {
+            boolean appends = end.output
+                    .map(output -> output.files()
+                            .map(files -> files.mode().orElse(mode) == SaveMode.APPEND)
+                            .orElse(true))
+                    .orElse(false);
+            for (int output = 0;
+                    appends
+                            && effect(end) == Effect.ADDS
+                            && output < plan.outputs().size();
+                    output++) {
+                if (plan.outputs().get(output).name().equals(end.output.get().name())) {
+                    added.computeIfAbsent(output, first -> new BitSet())
+                            .or(end.output.get().main() ? end.origins.main : ofAll);
+                }
+            }
+        }
+        return added;
+    }
+
     /** The tables that keep an input's rows from run to run. */
     List<TrackedSink> tablesOf(int input) {
         return endsOf(input)
@@ -139,14 +166,15 @@ final class Routes {
                 .toList();
     }
 
-    /** The modes of the directories that keep an input's rows from run to run, by their paths. */
-    Map<String, SaveMode> directoriesOf(int input) {
-        Map<String, SaveMode> modes = new LinkedHashMap<>();
-        endsOf(input)
+    /** The paths of the directories that keep an input's rows from run to run. */
+    List<String> directoriesOf(int input) {
+        return endsOf(input)
                 .flatMap(end -> end.output.flatMap(output -> output.files()).stream())
-                .forEach(files -> modes.put(files.path(), files.mode().orElse(mode)));
-        modes.values().retainAll(Set.of(SaveMode.APPEND, SaveMode.OVERWRITE_PARTITIONS));
-        return modes;
+                .filter(files -> Set.of(SaveMode.APPEND, SaveMode.OVERWRITE_PARTITIONS)
+                        .contains(files.mode().orElse(mode)))
+                .map(files -> files.path())
+                .distinct()
+                .toList();
     }
 
     /**

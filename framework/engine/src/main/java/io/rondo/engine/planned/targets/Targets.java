@@ -4,7 +4,9 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
+import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.io.Memo;
 import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.engine.planned.job.DefinedJob;
 import io.rondo.engine.planned.job.PathResolution;
@@ -19,11 +21,17 @@ import io.rondo.engine.planned.position.PositionPiece;
 import io.rondo.engine.planned.runs.Evidence;
 import io.rondo.engine.planned.runs.LoadDecision;
 import io.rondo.engine.planned.targets.Increments.Purpose;
+import io.rondo.engine.recorded.ListSource;
 import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.reject.RejectLines;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,7 +54,11 @@ public final class Targets {
     private final PathResolution paths;
     private final Scope scope;
     private final JobListing listing;
+    private final Map<Integer, String> positions;
     private final Increments increments;
+    private final FileDigests digests;
+    private final Memories memories;
+    private final KnownFiles files;
 
     /** Looks at nothing yet. */
     public Targets(DefinedJob job, Function<String, Storage> storages, PathResolution paths, Scope scope) {
@@ -58,11 +70,33 @@ public final class Targets {
         this.scope = scope;
         this.listing = new JobListing(storages, paths::uri);
         String option = settings.getOrDefault(SettingKey.INCREMENTAL.key(), "");
-        Map<Integer, String> positions = scope == Scope.ALL ? IncrementalInputs.of(plan, option) : Map.of();
-        this.increments = new Increments(job, positions, storages, paths, listing);
+        this.positions = scope == Scope.ALL ? IncrementalInputs.of(plan, option) : Map.of();
+        Map<Integer, BitSet> remembered = scope == Scope.ALL ? remembered() : Map.of();
+        this.digests = new FileDigests(settings);
+        this.memories = new Memories(plan, remembered.keySet(), storages, paths);
+        this.files = new KnownFiles(job, remembered, memories, digests);
+        this.increments = new Increments(job, positions, storages, paths, listing, memories, files);
         if (job.request().program().program() instanceof PositionUpdate update) {
             update.moves().forEach(increments::add);
         }
+    }
+
+    /**
+     * The inputs that each output is to remember: of an incremental job those with a position, and else those of files. A job that
+     * appends only from other sources has nothing but an id by which to know a retry.
+     */
+    private Map<Integer, BitSet> remembered() {
+        BitSet inputs = new BitSet();
+        for (int input = 0; input < plan.inputs().size(); input++) {
+            inputs.set(
+                    input,
+                    positions.isEmpty() ? plan.inputs().get(input).files().isPresent() : positions.containsKey(input));
+        }
+        Map<Integer, BitSet> added = new Routes(plan, Set.of(), job.request().mode()).added();
+        added.values().forEach(ofOutput -> ofOutput.and(inputs));
+        added.entrySet()
+                .removeIf(output -> output.getValue().isEmpty() || !Memories.isPossible(plan, output.getKey(), paths));
+        return added;
     }
 
     /**
@@ -74,32 +108,42 @@ public final class Targets {
      */
     public Workload ask(Consumer<PlannedOutput> writable, SubmissionListener listener, Warnings.Watch warnings) {
         boolean incremental = !increments.uris().isEmpty();
-        RunIds ids = new RunIds(plan, storages, paths, incremental);
+        RunIds ids = new RunIds(plan, storages, paths, incremental, memories, digests);
         OutputChecks checks = new OutputChecks(job, storages, paths, scope != Scope.NONE);
 
         // First, since finishing a dead run may commit its id, move a position and publish outputs.
-        boolean recovered = recover(checks.locate(increments.uris()), ids.uris(), listener);
+        boolean recovered = recover(checks.locate(increments.uris()), memories.uris(), listener);
         // Before the inputs are looked at: those of a load that is done may be gone.
         Evidence evidence = requireUncommitted(ids, Evidence.of(plan.runId(), incremental), warnings);
         // Before any listing, so that a commit after the listing cannot pass for one that the job has read.
         List<ReplacedInput> replaced = checks.replacedInputs();
         requireNews(evidence, listener, warnings);
+        // Before the outputs are checked, since a retry finds them taken.
+        Optional<Workload.Inputs> listed =
+                !incremental && files.areRemembered() ? Optional.of(listInputs()) : Optional.empty();
+        listed.ifPresent(whole -> requireUnknown(evidence, outsideOutputs(whole, ids), listener, warnings));
 
         List<PlannedOutput> outputs = checks.outputs(writable, recovered, listener);
         increments.outputs().forEach(writable.andThen(outputs::add));
         if (outputs.isEmpty()) {
             throw new IllegalPlan("The program has checks, but nothing to commit if they hold. Write a dataset too.");
         }
-        Workload.Inputs inputs = listInputs();
+        Workload.Inputs inputs = listed.orElseGet(this::listInputs);
+
         checks.requireApartFromInputs(outputs, inputs.files());
 
-        List<PositionPiece> positions = new ArrayList<>(increments.next());
-        Map<String, String> forSinks = new TreeMap<>(ids.addTo(outputs, positions, inputs.files()));
+        if (files.areRemembered()) {
+            files.leave(
+                    outsideOutputs(inputs, ids), !incremental && plan.runId().isEmpty());
+        }
+        List<PositionPiece> pieces = new ArrayList<>(increments.next());
+        List<Memo.ForTable> memos = memories.addTo(outputs, pieces, ids.leave(inputs.files()));
+        Map<String, String> forSinks = new TreeMap<>(ids.settings());
         if (replacesRows()) {
             // A source may take its snapshot before the job runs, so the reservation would be too late a beginning.
             forSinks.put(JobPlan.BEGAN, job.began().toString());
         }
-        return new Workload(inputs, outputs, positions, replaced, forSinks);
+        return new Workload(inputs, outputs, pieces, memos, replaced, forSinks);
     }
 
     /** Lets the engine recover the dead runs that are in the job's way. Returns whether it has finished one. */
@@ -117,7 +161,7 @@ public final class Targets {
 
     /** Throws unless the job's id lets it run, and returns what is known then. */
     private Evidence requireUncommitted(RunIds ids, Evidence known, Warnings.Watch warnings) {
-        Evidence evidence = scope == Scope.ALL ? ids.ask(known, settings) : known;
+        Evidence evidence = scope == Scope.ALL ? ids.ask(known, settings, this::hasNewFiles) : known;
         LoadDecision decision = LoadDecision.of(evidence);
         if (decision.isDoneOrThrow()) {
             if (decision.doubtful()) {
@@ -135,10 +179,59 @@ public final class Targets {
         return evidence;
     }
 
+    /** Whether a position that exists lacks files of its input. */
+    private boolean hasNewFiles() {
+        return !positions.isEmpty()
+                && new Increments(
+                                job, positions, storages, paths, new JobListing(storages, paths::uri), memories, files)
+                        .lacksFiles();
+    }
+
+    /** The job's own commit changes the files in its outputs. */
+    private static Map<Integer, List<Found>> outsideOutputs(Workload.Inputs inputs, RunIds ids) {
+        Map<Integer, List<Found>> outside = new TreeMap<>(inputs.files());
+        outside.replaceAll((input, listed) -> ids.outsideOutputs(listed.stream()));
+        return outside;
+    }
+
+    /** Throws unless the files of a job without a position let it run. */
+    private void requireUnknown(
+            Evidence known, Map<Integer, List<Found>> listed, SubmissionListener listener, Warnings.Watch warnings) {
+        LoadDecision decision =
+                LoadDecision.of(known.withFiles(files.ask(listed, readsOnlyFiles(), this::hasOtherOutputs)));
+        if (decision.isDoneOrThrow()) {
+            warnings.check(List.of());
+            listener.nothingNew();
+            throw NothingNew.committed(plan.name(), decision.reason());
+        }
+    }
+
+    /** Nothing shows that another source is untouched. */
+    private boolean readsOnlyFiles() {
+        return plan.inputs().stream()
+                .allMatch(input -> input.files().isPresent() || input.origin() instanceof ListSource);
+    }
+
+    /** An output that was removed is wanted anew, even if it remembers nothing. */
+    private boolean hasOtherOutputs() {
+        return plan.fileOutputs()
+                .filter(output -> !(output.format() instanceof RejectLines))
+                .allMatch(output -> exists(paths.outputUri(output.path())));
+    }
+
+    private boolean exists(String uri) {
+        try {
+            return BucketLayout.isTaken(storages.apply(uri), uri);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** Reads the positions, and throws unless they let the job run. */
     private void requireNews(Evidence known, SubmissionListener listener, Warnings.Watch warnings) {
         increments.find(Purpose.RUN);
-        LoadDecision decision = LoadDecision.of(known.withPosition(increments.evidence()));
+        LoadDecision decision =
+                LoadDecision.of(known.withPosition(increments.evidence()).withFiles(files.found()));
         if (decision.isDoneOrThrow()) {
             warnings.check(List.of());
             listener.nothingNew();
@@ -153,16 +246,16 @@ public final class Targets {
     /** Adds the files of the inputs that are read whole to what is new in the others. */
     private Workload.Inputs listInputs() {
         Workload.Inputs news = increments.inputs();
-        Map<Integer, List<Found>> files = new TreeMap<>(news.files());
+        Map<Integer, List<Found>> all = new TreeMap<>(news.files());
         for (int number = 0; number < plan.inputs().size(); number++) {
             InputPlan<?, ?> input = plan.inputs().get(number);
-            if (input.source().isEmpty() && !files.containsKey(number)) {
-                files.put(
+            if (input.source().isEmpty() && !all.containsKey(number)) {
+                all.put(
                         number,
                         listing.of(input.files().orElseThrow().paths(), false).files());
             }
         }
-        return new Workload.Inputs(files, news.newSplits());
+        return new Workload.Inputs(all, news.newSplits());
     }
 
     private boolean replacesRows() {

@@ -59,6 +59,12 @@ public record JobPlan(
     /** With the number of an output, the setting with the time of the last commit there in spite of which the job runs. */
     public static final String LOAD_AFTER = LOAD + "after.";
 
+    /** The setting of a command whose arguments hold what it has found out, with those options that choose a file's rows. */
+    public static final String LOAD_PARAMETERS = LOAD + "parameters";
+
+    /** The setting of such a command with the other options that a retry has too. */
+    public static final String LOAD_CODE = LOAD + "code";
+
     /** The setting with the refusal of a job whose target is taken, unless a run with its id has written that. */
     public static final String TAKEN = "rondo.taken";
 

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -52,6 +53,9 @@ class LoadDecisionTest {
             a ROLLED_BACK          | a     | FAIL  |          |                       | run-id-reused   | rolled back
             a EMPTIED + b          | a     | LOAD  |          |                       | RUN             | emptied
             ? REMOVED              |       | WARN  | news     |                       | DONE!           | removed
+            vab                    | vxb   | FAIL  |          |                       | DONE            | already
+            vab                    | vbx   | FAIL  |          |                       | run-id-reused   | other input files
+            ?                      | new   | FAIL  | news     |                       | run-id-reused   | other input files
             # Targets that differ
             a, none                | a     | WARN  |          |                       | output-exists   | to t1, but not to t2
             a, none                | a     | LOAD  |          |                       | output-exists   | to t1, but not to t2
@@ -81,6 +85,7 @@ class LoadDecisionTest {
                 targets == null ? List.of() : targets(targets),
                 Optional.ofNullable(position)
                         .map(word -> new Position(word.equals("news"), word.equals("due"), "Nothing is new.")),
+                Evidence.Files.NONE,
                 dead != null && dead.contains("repeatable"),
                 Stream.ofNullable(dead)
                         .map(run -> new DeadRun(
@@ -89,6 +94,18 @@ class LoadDecisionTest {
         assertEquals(expected, outcome(verdict));
         assertTrue(
                 reason == null ? verdict.reason().isEmpty() : verdict.reason().contains(reason), verdict.reason());
+    }
+
+    @Test
+    void filesDecideForALoadWithoutAnId() {
+        Evidence.Files retry = new Evidence.Files(List.of(), true);
+        Evidence.Files known = new Evidence.Files(List.of(new Evidence.KnownFile("a.csv", "orders", "")), false);
+        assertEquals("DONE", outcome(LoadDecision.of(Evidence.of("", false).withFiles(retry))));
+        assertEquals(
+                "loaded-before", outcome(LoadDecision.of(Evidence.of("", false).withFiles(known))));
+        assertEquals(
+                "loaded-before", outcome(LoadDecision.of(Evidence.of("", true).withFiles(known))));
+        assertEquals("RUN", outcome(LoadDecision.of(Evidence.of("x", false).withFiles(known))));
     }
 
     private static String outcome(LoadDecision verdict) {

@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.client.protocol;
 
+import io.rondo.engine.planned.io.Memo;
 import io.rondo.engine.planned.job.Captures;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.listing.ReplacedInput;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param plan null in a file of 0.4.0 or earlier
  * @param captures null if there is nothing to compare with, as in a file of 0.7.0
  * @param surroundings likewise
+ * @param memos what the job leaves with its tables when it reserves them
  */
 public record JobFile(
         List<InputSplit> splits,
@@ -28,13 +30,14 @@ public record JobFile(
         List<ReplacedInput> replacedInputs,
         PhysicalPlan plan,
         Captures captures,
-        Surroundings surroundings) {
+        Surroundings surroundings,
+        List<Memo.ForTable> memos) {
     /** The first field of the file, which is all that the master reads. */
     public record Splits(List<InputSplit> splits) {}
 
     /** That of a job without incremental or replaced inputs. */
     public JobFile(List<InputSplit> splits, PhysicalPlan plan) {
-        this(splits, null, List.of(), List.of(), plan, null, null);
+        this(splits, null, List.of(), List.of(), plan, null, null, List.of());
     }
 
     /** The code of a Hadoop job is no part of its plan, so nothing of it is compared. */
@@ -47,6 +50,7 @@ public record JobFile(
                 job.replacedInputs(),
                 job.graph().physical(),
                 compared ? job.captured().captures() : null,
-                ofOtherProcesses.orElse(null));
+                ofOtherProcesses.orElse(null),
+                job.memos());
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class InputDigestTest {
+class SampledDigestTest {
     private final LocalStorage storage = new LocalStorage();
 
     @TempDir
@@ -28,12 +28,12 @@ class InputDigestTest {
     private String ofUnreadable(String name, String content) throws IOException {
         List<Found> files = listed(name, content);
         Files.delete(directory.resolve(name));
-        return InputDigest.of(files);
+        return SampledDigest.of(files);
     }
 
     @Test
     void aFileThatCannotBeReadStillCountsByItsNameAndSize() throws IOException {
-        String loaded = InputDigest.of(listed("a.csv", "1\n"));
+        String loaded = SampledDigest.of(listed("a.csv", "1\n"));
 
         assertTrue(loaded.startsWith(ofUnreadable("a.csv", "1\n")));
         assertFalse(loaded.startsWith(ofUnreadable("b.csv", "1\n")));
@@ -42,9 +42,9 @@ class InputDigestTest {
 
     @Test
     void theDigestThatTargetsStoreStaysTheSame() throws IOException {
-        String loaded = InputDigest.of(listed("a.csv", "1\n"));
+        String loaded = SampledDigest.of(listed("a.csv", "1\n"));
 
         assertEquals("cfd4a2a0835b3c76843262ef9d963ea1", loaded);
-        assertNotEquals(loaded, InputDigest.of(listed("a.csv", "2\n")));
+        assertNotEquals(loaded, SampledDigest.of(listed("a.csv", "2\n")));
     }
 }

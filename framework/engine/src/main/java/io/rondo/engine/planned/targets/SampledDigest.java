@@ -13,13 +13,12 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Tells the input files of two loads apart. Directories and times are left out, since a retry may fetch its files anew.
- * Targets store the result, so the rule must not change.
+ * The digest of a load's input files that 0.7.0 has stored with its run id, for a retry of such a load.
  *
  * <p>The first half of a digest covers the files' names and sizes, and the second half their contents. The second half is
  * missing if a file cannot be read. That is no error here, since the tasks may have rights that the submitter lacks.
  */
-final class InputDigest {
+final class SampledDigest {
     // The contents of so many files and bytes count. Other files count only with their names and sizes.
     private static final int MAX_READ_FILES = 100;
     private static final long MAX_READ_BYTES = 256 << 20;
@@ -29,14 +28,14 @@ final class InputDigest {
 
     private static final int HALF_CHARACTERS = 16;
 
-    private InputDigest() {}
+    private SampledDigest() {}
 
     static String of(List<Found> files) {
         List<Found> sorted = files.stream()
-                .sorted(Comparator.comparing(InputDigest::describe)
+                .sorted(Comparator.comparing(SampledDigest::describe)
                         .thenComparing(found -> found.file().uri()))
                 .toList();
-        String listing = half(sorted.stream().map(InputDigest::describe).collect(Collectors.joining("\n")));
+        String listing = half(sorted.stream().map(SampledDigest::describe).collect(Collectors.joining("\n")));
         try {
             return listing + half(contents(sorted));
         } catch (IOException | RondoException unreadable) {

@@ -1,0 +1,216 @@
+package io.rondo.tests.jdbc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rondo.api.Args;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.SaveMode;
+import io.rondo.api.Text;
+import io.rondo.base.disk.Disk;
+import io.rondo.client.JobFailed;
+import io.rondo.client.Rondo;
+import io.rondo.tests.commands.Commands;
+import io.rondo.tests.jdbc.WrittenDatabases.Kind;
+import io.rondo.tests.jdbc.WrittenDatabases.Schema;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What a target that remembers its files skips, refuses and loads. */
+@Tag("full")
+@Isolated("runs commands in this JVM")
+class CopyOfKnownFilesTest {
+    @TempDir
+    static Path servers;
+
+    private static WrittenDatabases databases;
+
+    @TempDir
+    Path directory;
+
+    private Schema schema;
+    private int minutes;
+
+    @BeforeAll
+    static void start() {
+        databases = new WrittenDatabases(servers);
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        databases.close();
+    }
+
+    private void create(Kind kind) throws Exception {
+        schema = databases.newSchema(kind);
+        schema.sql("CREATE TABLE events (id bigint)");
+    }
+
+    private Path file(String name, String text) throws IOException {
+        Path file = directory.resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.setLastModifiedTime(
+                Files.writeString(file, text), FileTime.fromMillis(1_700_000_000_000L + 60_000L * minutes++));
+    }
+
+    private JsonNode copy(int exit, Path input, String... options) throws Exception {
+        List<String> words = new ArrayList<>(List.of("copy", input.toString(), schema.url()));
+        words.addAll(List.of(options));
+        if (!words.contains("--as")) {
+            words.addAll(List.of("--as", "events"));
+        }
+        return Commands.run(exit, words);
+    }
+
+    private void assertRefused(String code, Path input, String... options) throws Exception {
+        String printed = copy(2, input, options).toString();
+        assertTrue(printed.contains('"' + code + '"'), printed);
+    }
+
+    private void assertRows(int count) {
+        assertEquals(List.of("" + count), schema.sql("SELECT count(*) FROM events"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRetryAddsNothingAndAnEqualDeliveryNeedsTheUsersWord(Kind kind) throws Exception {
+        create(kind);
+        if (kind == Kind.POSTGRES_PUBLISHED) {
+            schema.sql("ALTER TABLE events REPLICA IDENTITY FULL");
+        }
+        Path first = file("a.csv", "id\n1\n2\n");
+        copy(0, first, "--append");
+        copy(0, first, "--append");
+        assertRefused("loaded-before", first, "--append", "--type", "id=Long");
+        assertRefused("loaded-before", file("b.csv", "id\n1\n2\n"), "--append");
+        assertRows(2);
+
+        copy(0, directory.resolve("b.csv"), "--append", "--accept", "loaded-before");
+        copy(0, directory.resolve("b.csv"), "--append", "--accept", "loaded-before");
+        copy(0, first, "--append", "--run-id", "once more");
+        assertRows(6);
+
+        copy(0, file("other.csv", "id\n9\n"), "--replace-rows");
+        copy(0, first, "--append");
+        assertRows(3);
+    }
+
+    @Test
+    void aCompressionHidesNoFileAndACorrectionIsNoticedAnywhere() throws Exception {
+        create(Kind.SQLITE);
+        String rows = IntStream.range(0, 20_000).mapToObj(n -> n + "\n").collect(Collectors.joining("", "id\n", ""));
+        Path plain = file("a.csv", rows);
+        copy(0, plain, "--append", "--run-id", "monday");
+        try (OutputStream packed = new GZIPOutputStream(Files.newOutputStream(directory.resolve("a.csv.gz")))) {
+            Files.copy(plain, packed);
+        }
+        assertRefused("loaded-before", directory.resolve("a.csv.gz"), "--append");
+
+        FileTime time = Files.getLastModifiedTime(plain);
+        Files.setLastModifiedTime(file("a.csv", rows.replace("\n19998\n", "\n99998\n")), time);
+        assertRefused("run-id-reused", plain, "--append", "--run-id", "monday");
+        assertRows(20_000);
+    }
+
+    @Test
+    void filesWithoutRowsMayBeEqual() throws Exception {
+        create(Kind.SQLITE);
+        for (int day = 1; day <= 2; day++) {
+            file(day + "/none.csv", "id\n");
+            file(day + "/some.csv", "id\n" + day + "\n");
+            copy(0, directory.resolve("" + day), "--append");
+        }
+        assertRows(2);
+    }
+
+    @Test
+    void aResetOrForgetLoadsKnownFilesAgainButALostPositionIsRefused() throws Exception {
+        create(Kind.SQLITE);
+        Path first = file("in/a.csv", "id\n1\n");
+        Path in = first.getParent();
+        String position = directory.resolve("position").toString();
+        copy(0, in, "--incremental", position);
+        Commands.run(0, List.of("position", "forget", position, first.toString()));
+        copy(0, in, "--incremental", position);
+        Commands.run(0, List.of("position", "reset", position));
+        copy(0, in, "--incremental", position);
+        assertRows(3);
+
+        Disk.deleteTree(Path.of(position));
+        file("in/b.csv", "id\n2\n");
+        assertRefused("position-lost", in, "--incremental", position);
+        copy(0, in, "--incremental", position, "--accept", "position-lost");
+        assertRows(4);
+    }
+
+    @Test
+    void theMemoryServesAllWritersAndFollowsARename() throws Exception {
+        create(Kind.POSTGRES);
+        Path input = file("a.csv", "id\n1\n");
+        Postgres.sql(databases.plain().adminUrl(), "CREATE USER night PASSWORD '" + Postgres.PASSWORD + "'");
+        schema.sql("GRANT ALL ON SCHEMA " + schema.name() + " TO night; GRANT ALL ON events TO night");
+        copy(0, input, "--append", "--run-id", "monday");
+        schema.sql("ALTER TABLE events RENAME TO history");
+        String url = schema.url().replace("user=etl", "user=night");
+        List<String> ofOther = List.of("copy", input.toString(), url, "--append", "--as", "history");
+
+        Commands.run(2, ofOther);
+        List<String> retry = new ArrayList<>(ofOther);
+        retry.addAll(List.of("--run-id", "monday"));
+        Commands.run(0, retry);
+        assertEquals(List.of("1"), schema.sql("SELECT count(*) FROM history"));
+    }
+
+    /** Takes its input, a directory, and the letter of the lines that it keeps. It also has an output that never gets a line. */
+    static final class Split implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            String letter = args.get(2);
+            var lines = plan.read(Text.lines(args.get(0)));
+            lines.filter(line -> line.startsWith(letter))
+                    .write(Text.values(args.get(1) + "/kept").mode(SaveMode.APPEND));
+            lines.filter(String::isEmpty)
+                    .write(Text.values(args.get(1) + "/empty").mode(SaveMode.APPEND));
+        }
+    }
+
+    @Test
+    void otherParametersTakeOtherRowsAndAnOutputWithoutRowsHidesNoRetry() throws Exception {
+        String input = file("words.txt", "apple\nberry\n").toString();
+        String out = directory.resolve("out").toString();
+        try (Rondo rondo = Rondo.embedded()) {
+            assertFalse(rondo.run(Split.class, input, out, "a").nothingNew());
+            assertFalse(rondo.run(Split.class, input, out, "b").nothingNew());
+            assertTrue(rondo.run(Split.class, input, out, "a").nothingNew());
+
+            String longer = input + "," + file("more.txt", "acorn\n");
+            assertEquals(
+                    "loaded-before",
+                    assertThrows(JobFailed.class, () -> rondo.run(Split.class, longer, out, "a"))
+                            .code());
+
+            Disk.deleteTree(Path.of(out, "kept"));
+            assertFalse(rondo.run(Split.class, input, out, "a").nothingNew());
+        }
+    }
+}
