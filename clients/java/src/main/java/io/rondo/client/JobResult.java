@@ -14,7 +14,7 @@ public record JobResult(String job, Map<String, Long> counters) {
         counters = Map.copyOf(counters);
     }
 
-    /** Whether no job has run and nothing has changed, since no input was new, or the run id had committed. */
+    /** Whether no job has run and nothing has changed, since no input was new, or the load had committed before. */
     public boolean nothingNew() {
         return counters.containsKey(CounterNames.NOTHING_NEW);
     }

@@ -11,7 +11,7 @@ public final class HiddenNames {
     /** Ends the name of the reservation. */
     public static final String RESERVED = "reserved";
 
-    /** Ends the name of the list of the run ids that the output remembers. */
+    /** Ends the name of the list of the run ids and files that the output remembers. */
     public static final String IDS = "ids";
 
     /** Comes before a submission's id in the name of the output that it has replaced. */

@@ -5,6 +5,7 @@
  * <ul>
  *   <li>Dead runs are recovered by the engine, as a {@code SubmissionListener}.
  *   <li>{@code RunIds} asks for the job's run id: tables answer from their ledgers, and a directory from its {@code IdList}.
+ *   <li>{@code KnownFiles} asks the same {@code Memories} for the job's files, and {@code PositionTraces} for its positions.
  *   <li>{@code Increments} reads the positions from their {@code PositionDirectory}, finds what is new, and makes the next ones.
  *   <li>{@code OutputChecks} refuses outputs that cannot or must not be written.
  * </ul>
