@@ -110,9 +110,9 @@ class NewColumnsTest extends DailyRuns {
     @ValueSource(strings = {"csv", "json", "avro", "parquet"})
     @Tag("full")
     void aColumnThatTheRecordLacksIsMentionedOnce(String format) throws IOException {
-        put("all.csv", "id,day,name,coupon\n2,7,b,SALE\n");
         List<String> printed = new ArrayList<>();
         for (String delivery : List.of("Old", "Grown", "Strict")) {
+            put("all.csv", "id,day,name,coupon\n2,7," + delivery + ",SALE\n");
             submit(SUCCEEDED, "", Convert.class, delivery + " csv @/all.csv " + format + " @/in/" + delivery);
             printed.add(submit(
                     SUCCEEDED,

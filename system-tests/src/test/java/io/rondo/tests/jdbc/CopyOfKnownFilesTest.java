@@ -14,6 +14,7 @@ import io.rondo.api.Text;
 import io.rondo.base.disk.Disk;
 import io.rondo.client.JobFailed;
 import io.rondo.client.Rondo;
+import io.rondo.testing.postgres.Postgres;
 import io.rondo.tests.commands.Commands;
 import io.rondo.tests.jdbc.WrittenDatabases.Kind;
 import io.rondo.tests.jdbc.WrittenDatabases.Schema;

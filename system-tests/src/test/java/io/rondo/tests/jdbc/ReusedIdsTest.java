@@ -2,10 +2,17 @@ package io.rondo.tests.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rondo.api.Args;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Text;
 import io.rondo.base.disk.Disk;
+import io.rondo.client.JobFailed;
+import io.rondo.client.Rondo;
 import io.rondo.tests.commands.Commands;
 import io.rondo.tests.jdbc.WrittenDatabases.Kind;
 import io.rondo.tests.jdbc.WrittenDatabases.Schema;
@@ -73,19 +80,17 @@ class ReusedIdsTest {
     }
 
     private void isNoRetry(String content, String id, String why) throws Exception {
-        JsonNode end = copy(0, content, "--append", "--run-id", id);
+        JsonNode end = copy(0, content, "--append", "--run-id", id, "--reused-id", "warn");
         String warning = end.at("/warnings/0").asText();
         assertTrue(end.has("nothingNew") && warning.contains(why) && warning.contains(id), end.toString());
         assertEquals(
                 "warning",
-                copy(2, content, "--append", "--run-id", id, "--fail-on-warning")
+                copy(2, content, "--append", "--run-id", id, "--reused-id", "warn", "--fail-on-warning")
                         .at("/failure/code")
                         .asText());
         assertEquals(
                 "run-id-reused",
-                copy(2, content, "--append", "--run-id", id, "--reused-id", "fail")
-                        .at("/failure/code")
-                        .asText());
+                copy(2, content, "--append", "--run-id", id).at("/failure/code").asText());
     }
 
     private interface Change {
@@ -195,7 +200,7 @@ class ReusedIdsTest {
         loads(ONE, "wednesday", "fail");
         loads(NONE, "idle", "fail");
 
-        delete(lake, "id\\..*");
+        delete(lake, "(id|got)\\..*");
         isRetry(ONE, "wednesday");
         isRetry(NONE, "idle");
         isNoRetry(TWO, "wednesday", "other input");
@@ -203,7 +208,7 @@ class ReusedIdsTest {
     }
 
     @Test
-    void aSourceThatHasGrownIsNoSignOfAnotherLoad() throws Exception {
+    void aTableThatHasGrownIsNoSignOfAnotherLoadButNewFilesAreAdded() throws Exception {
         Schema source = databases.newSchema(Kind.SQLITE);
         source.sql("CREATE TABLE events AS SELECT 1 AS id");
         Path inbox = Files.createDirectory(directory.resolve("inbox"));
@@ -221,8 +226,29 @@ class ReusedIdsTest {
                             directory + "/position"))) {
                 JsonNode end = Commands.run(
                         0, Stream.concat(copy.stream(), options.stream()).toList());
-                assertEquals(round == 1, end.has("nothingNew"), end.toString());
+                assertEquals(round == 1 && copy.contains("--append"), end.has("nothingNew"), end.toString());
             }
+        }
+    }
+
+    @Test
+    void aMissingInputIsARetryOnlyIfTheIdHasCommittedWithIt() throws Exception {
+        Path input = Files.writeString(directory.resolve("monday.csv"), ONE);
+        String out = directory + "/out";
+        try (Rondo rondo = Rondo.embedded()) {
+            rondo.runId(ID).run(Lines.class, input.toString(), out);
+            Files.delete(input);
+            assertTrue(rondo.runId(ID).run(Lines.class, input.toString(), out).nothingNew());
+            JobFailed refusal = assertThrows(
+                    JobFailed.class, () -> rondo.runId(ID).run(Lines.class, directory + "/tuesday.csv", out));
+            assertEquals("run-id-reused", refusal.code());
+        }
+    }
+
+    static final class Lines implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Text.lines(args.get(0))).write(Text.values(args.get(1)));
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
  * need its input any more: first the targets are asked, then the position and the files, and last the job is compared with dead runs.
  *
  * @param id empty unless the submitter has given one
- * @param input an {@link InputDigest}; empty if there are no files to compare. For an incremental job it is {@link #NEW_FILES} or empty
+ * @param input an {@link InputDigest}; empty if there are no files to compare. For an incremental job it is {@link #NEW_FILES}, {@link #FILES_TO_ADD} or empty
  * @param targets those that remember ids
  * @param position present if the job has incremental inputs
  * @param files what the targets have got of its files
@@ -26,6 +26,9 @@ public record Evidence(
         List<DeadRun> deadRuns) {
     /** The input of an incremental job that has files which no run has read. */
     public static final String NEW_FILES = "new";
+
+    /** The same, if a run can add their rows without harm to what earlier runs have written. */
+    public static final String FILES_TO_ADD = "add";
 
     /** What a run does whose id has committed, although it is no true retry. */
     public enum Reuse {

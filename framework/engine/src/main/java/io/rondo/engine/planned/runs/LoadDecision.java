@@ -87,6 +87,11 @@ public record LoadDecision(Action action, String reason, boolean doubtful) {
             return new LoadDecision(Action.WAIT, holder.get(), false);
         } else if (written.isEmpty()) {
             return RUN;
+        } else if (load.input().equals(Evidence.FILES_TO_ADD)) {
+            return new LoadDecision(
+                    Action.RUN,
+                    "A run with the id " + load.id() + " has committed. This one adds the files that are new since.",
+                    false);
         }
         List<String> doubts =
                 written.stream().flatMap(target -> doubt(load, target).stream()).toList();

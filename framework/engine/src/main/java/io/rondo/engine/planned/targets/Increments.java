@@ -171,8 +171,8 @@ final class Increments {
         readings.forEach(reading -> news.add(reading.source == null ? reading.ofFiles() : reading.ofSource()));
     }
 
-    /** Whether a position that exists lacks files of its input. It is the only question to this object. */
-    boolean lacksFiles() {
+    /** As {@link Evidence#input}, for the positions that exist. It is the only question to this object. */
+    String newFiles() {
         inputs.values()
                 .forEach(numbers ->
                         numbers.removeIf(number -> input(number).files().isEmpty()));
@@ -182,9 +182,12 @@ final class Increments {
         try {
             find(Purpose.EXPLAIN);
         } catch (RondoException | IllegalPlan unknown) {
-            return false;
+            return "";
         }
-        return news.stream().anyMatch(News::any);
+        if (news.stream().noneMatch(News::any)) {
+            return "";
+        }
+        return routes.harmOfIdleRun().isEmpty() ? Evidence.FILES_TO_ADD : Evidence.NEW_FILES;
     }
 
     /** Empty if it cannot be listed, which the check of the job's outputs reports, unless nothing is new. */

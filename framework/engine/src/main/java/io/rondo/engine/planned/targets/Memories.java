@@ -125,6 +125,9 @@ final class Memories {
     List<Memo.ForTable> addTo(List<PlannedOutput> outputs, List<PositionPiece> pieces, String input) {
         boolean alone = directories.size() == 1 && outputs.stream().noneMatch(PlannedOutput::isSink);
         directories.forEach((output, directory) -> {
+            if (plan.runId().isEmpty() && !left.containsKey(output)) {
+                return;
+            }
             IdList list = list(output);
             Set<Memo> memos =
                     new LinkedHashSet<>(left.getOrDefault(output, Map.of()).keySet());

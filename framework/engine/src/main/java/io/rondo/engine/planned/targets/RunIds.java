@@ -29,9 +29,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -84,9 +84,9 @@ public final class RunIds {
     /**
      * Adds what the targets show of the id.
      *
-     * @param hasNewFiles whether a position that exists lacks files of its input
+     * @param newFiles gives the {@link Evidence#input} of an incremental job
      */
-    Evidence ask(Evidence known, Map<String, String> given, BooleanSupplier hasNewFiles) {
+    Evidence ask(Evidence known, Map<String, String> given, Supplier<String> newFiles) {
         if (plan.runId().isEmpty()) {
             return known;
         }
@@ -99,12 +99,12 @@ public final class RunIds {
         Evidence.Reuse reuse = Evidence.Reuse.valueOf(Settings.ofJob(SettingKey.REUSED_ID, given)
                 .text(SettingKey.REUSED_ID)
                 .toUpperCase(Locale.ROOT));
-        Evidence found = known.withTargets(targets, presentInput(targets, reuse, hasNewFiles), reuse);
+        Evidence found = known.withTargets(targets, presentInput(targets, reuse, newFiles), reuse);
         if (LoadDecision.of(found).action() != LoadDecision.Action.REFUSE) {
             return found;
         }
         targets = look(); // another try may just have committed
-        return known.withTargets(targets, presentInput(targets, reuse, hasNewFiles), reuse);
+        return known.withTargets(targets, presentInput(targets, reuse, newFiles), reuse);
     }
 
     private List<Evidence.Target> look() {
@@ -126,14 +126,14 @@ public final class RunIds {
      * Files that cannot be listed may be another load, so that error is thrown, except under {@code WARN}, which skips another load
      * too.
      */
-    private String presentInput(List<Evidence.Target> targets, Evidence.Reuse reuse, BooleanSupplier hasNewFiles) {
+    private String presentInput(List<Evidence.Target> targets, Evidence.Reuse reuse, Supplier<String> newFiles) {
         List<String> committed = targets.stream()
                 .flatMap(target -> target.commits().stream())
                 .map(Evidence.Commit::input)
                 .toList();
         try {
             if (committed.isEmpty() || !comparesFiles) {
-                return !committed.isEmpty() && hasNewFiles.getAsBoolean() ? Evidence.NEW_FILES : "";
+                return committed.isEmpty() ? "" : newFiles.get();
             } else if (committed.stream().allMatch(InputDigest::isSampled)) {
                 return sampled();
             }

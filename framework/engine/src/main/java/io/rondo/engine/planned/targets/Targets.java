@@ -161,7 +161,7 @@ public final class Targets {
 
     /** Throws unless the job's id lets it run, and returns what is known then. */
     private Evidence requireUncommitted(RunIds ids, Evidence known, Warnings.Watch warnings) {
-        Evidence evidence = scope == Scope.ALL ? ids.ask(known, settings, this::hasNewFiles) : known;
+        Evidence evidence = scope == Scope.ALL ? ids.ask(known, settings, this::newFiles) : known;
         LoadDecision decision = LoadDecision.of(evidence);
         if (decision.isDoneOrThrow()) {
             if (decision.doubtful()) {
@@ -179,12 +179,11 @@ public final class Targets {
         return evidence;
     }
 
-    /** Whether a position that exists lacks files of its input. */
-    private boolean hasNewFiles() {
-        return !positions.isEmpty()
-                && new Increments(
-                                job, positions, storages, paths, new JobListing(storages, paths::uri), memories, files)
-                        .lacksFiles();
+    private String newFiles() {
+        return positions.isEmpty()
+                ? ""
+                : new Increments(job, positions, storages, paths, new JobListing(storages, paths::uri), memories, files)
+                        .newFiles();
     }
 
     /** The job's own commit changes the files in its outputs. */

@@ -56,6 +56,7 @@ class LoadDecisionTest {
             vab                    | vxb   | FAIL  |          |                       | DONE            | already
             vab                    | vbx   | FAIL  |          |                       | run-id-reused   | other input files
             ?                      | new   | FAIL  | news     |                       | run-id-reused   | other input files
+            ?                      | add   | FAIL  | news     |                       | RUN             | new since
             # Targets that differ
             a, none                | a     | WARN  |          |                       | output-exists   | to t1, but not to t2
             a, none                | a     | LOAD  |          |                       | output-exists   | to t1, but not to t2
