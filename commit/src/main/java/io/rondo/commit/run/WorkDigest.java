@@ -12,15 +12,12 @@ import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
 
 /**
  * Tells whether a run repeats another: whether it has the same program, jars, arguments, settings of its own, side
@@ -28,11 +25,6 @@ import javax.crypto.spec.PBEKeySpec;
  * engine's settings, and how files are cut into splits.
  */
 final class WorkDigest {
-    /** Makes each guess at a secret take some hundredths of a second. */
-    private static final int ROUNDS = 100_000;
-
-    private static final int DIGEST_BITS = 256;
-
     private WorkDigest() {}
 
     static String of(JobSubmission submission, List<InputSplit> splits) {
@@ -89,25 +81,11 @@ final class WorkDigest {
             }
         }
         String plain = of(String.join("\n", parts));
-        return secrets.isEmpty() ? plain : slowDigest(String.join("\n", secrets), plain);
+        return secrets.isEmpty() ? plain : LoadWork.slowDigest(String.join("\n", secrets), plain);
     }
 
     private static String delimited(String text) {
         return text.length() + ":" + text;
-    }
-
-    /** What looks like a secret may be a page's token, so it counts; but a quick digest would give a real one away. */
-    private static String slowDigest(String secrets, String salt) {
-        PBEKeySpec key =
-                new PBEKeySpec(secrets.toCharArray(), salt.getBytes(StandardCharsets.UTF_8), ROUNDS, DIGEST_BITS);
-        try {
-            return HexFormat.of()
-                    .formatHex(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
-                            .generateSecret(key)
-                            .getEncoded());
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("This Java cannot digest secrets with PBKDF2", e);
-        }
     }
 
     private static String contentOf(Artifact jar) {

@@ -13,6 +13,7 @@ import io.rondo.api.SaveMode;
 import io.rondo.api.Text;
 import io.rondo.base.disk.Disk;
 import io.rondo.client.JobFailed;
+import io.rondo.client.JobResult;
 import io.rondo.client.Rondo;
 import io.rondo.testing.postgres.Postgres;
 import io.rondo.tests.commands.Commands;
@@ -165,6 +166,62 @@ class CopyOfKnownFilesTest {
     }
 
     @Test
+    void aResetExcusesNoLaterLossOfThePosition() throws Exception {
+        create(Kind.SQLITE);
+        Path in = file("in/a.csv", "id\n1\n").getParent();
+        String position = directory.resolve("position").toString();
+        copy(0, in, "--incremental", position);
+        Commands.run(0, List.of("position", "reset", position));
+        Commands.run(0, List.of("position", "mark-read", position, in.toString()));
+        file("in/b.csv", "id\n2\n");
+        copy(0, in, "--incremental", position);
+        Disk.deleteTree(Path.of(position));
+        assertRefused("position-lost", in, "--incremental", position);
+    }
+
+    @Test
+    void aMovedFileIsSkippedAlsoIfEachRunHasAnotherTarget() throws Exception {
+        Path first = file("in/a.csv", "id\n1\n");
+        List<JsonNode> ends = new ArrayList<>();
+        for (String day : List.of("monday", "tuesday")) {
+            ends.add(Commands.run(
+                    0,
+                    List.of(
+                            "copy",
+                            directory + "/in",
+                            directory + "/" + day,
+                            "--incremental",
+                            directory + "/position")));
+            first = Files.move(first, first.resolveSibling(day + ".csv"));
+        }
+        assertEquals(
+                List.of(false, true),
+                ends.stream().map(end -> end.has("nothingNew")).toList());
+    }
+
+    private static JobResult append(Rondo rondo, List<String> inputs, String letter, String out) throws Exception {
+        return rondo.run(plan -> plan.read(Text.lines(String.join(",", inputs)))
+                .filter(line -> line.startsWith(letter))
+                .write(Text.values(out).mode(SaveMode.APPEND)));
+    }
+
+    @Test
+    void aLambdasParametersAreItsCapturedValuesApartFromPaths() throws Exception {
+        String words = file("words.txt", "apple\nberry\n").toString();
+        String more = file("more.txt", "acorn\n").toString();
+        String out = directory.resolve("out").toString();
+        try (Rondo rondo = Rondo.embedded()) {
+            assertFalse(append(rondo, List.of(words), "a", out).nothingNew());
+            assertFalse(append(rondo, List.of(words), "b", out).nothingNew());
+            assertTrue(append(rondo, List.of(words), "a", out).nothingNew());
+            assertEquals(
+                    "loaded-before",
+                    assertThrows(JobFailed.class, () -> append(rondo, List.of(words, more), "a", out))
+                            .code());
+        }
+    }
+
+    @Test
     void theMemoryServesAllWritersAndFollowsARename() throws Exception {
         create(Kind.POSTGRES);
         Path input = file("a.csv", "id\n1\n");
@@ -172,6 +229,8 @@ class CopyOfKnownFilesTest {
         schema.sql("GRANT ALL ON SCHEMA " + schema.name() + " TO night; GRANT ALL ON events TO night");
         copy(0, input, "--append", "--run-id", "monday");
         schema.sql("ALTER TABLE events RENAME TO history");
+        schema.sql("CREATE TABLE events (id bigint)");
+        copy(0, file("b.csv", "id\n2\n"), "--append");
         String url = schema.url().replace("user=etl", "user=night");
         List<String> ofOther = List.of("copy", input.toString(), url, "--append", "--as", "history");
 
@@ -203,6 +262,15 @@ class CopyOfKnownFilesTest {
             assertFalse(rondo.run(Split.class, input, out, "a").nothingNew());
             assertFalse(rondo.run(Split.class, input, out, "b").nothingNew());
             assertTrue(rondo.run(Split.class, input, out, "a").nothingNew());
+
+            assertEquals(
+                    "loaded-before",
+                    assertThrows(JobFailed.class, () -> {
+                                rondo.setting("tokenizer", "words").run(Split.class, input, out, "a");
+                                rondo.setting("tokenizer", "ngrams").run(Split.class, input, out, "a");
+                            })
+                            .code(),
+                    "a value that may be a secret makes no retry");
 
             String longer = input + "," + file("more.txt", "acorn\n");
             assertEquals(

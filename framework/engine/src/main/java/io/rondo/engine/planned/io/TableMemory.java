@@ -37,8 +37,8 @@ import java.util.stream.Stream;
  * gone-.MILLIS.0                                                     if the table has none of the rows of the commits until then
  * </pre>
  *
- * An entry is the table's if it has its name or its identity, which a rename keeps. All users read all entries, and each removes only
- * its own. For one step, on one thread.
+ * An entry is the table's if it has its name or its identity, which a rename keeps. All users read all entries. Each merges only
+ * its own, and none of a table that has had the name before. For one step, on one thread.
  */
 public final class TableMemory {
     /** Begins the keys. A ledger shows such entries to the other users who write its tables. */
@@ -123,7 +123,10 @@ public final class TableMemory {
         return new LedgerTrie(
                 ledger,
                 ofKind(PART)
-                        .map(part -> new LedgerTrie.Part(part.key, part.detail, part.home.user.equals(home.user)))
+                        .map(part -> new LedgerTrie.Part(
+                                part.key,
+                                part.detail,
+                                part.home.user.equals(home.user) && part.home.identity.equals(home.identity)))
                         .toList());
     }
 
@@ -194,7 +197,13 @@ public final class TableMemory {
     private static Fate since(TrackedSink table, String mark) {
         String plain =
                 mark.equals(NO_ROWS) || mark.equals(UNKNOWN) ? "" : URLDecoder.decode(mark, StandardCharsets.UTF_8);
-        return IdClaims.ask(table, () -> table.since(plain), Fate.INTACT);
+        return IdClaims.ask(
+                table,
+                () -> mark.equals(UNKNOWN)
+                                && !table.inspect(Optional.empty()).hasRows().orElse(true)
+                        ? Fate.EMPTIED
+                        : table.since(plain),
+                Fate.INTACT);
     }
 
     /** The memos of all run ids, without their fates. */

@@ -25,15 +25,15 @@ public final class ConsumedFiles {
 
     /**
      * @param stamp as {@link io.rondo.engine.data.storage.Storage#stamp} gives it
-     * @param remembered whether the job's targets know the file's contents
+     * @param contents a checksum; empty unless the job's targets remember files
      */
-    public record Version(long length, String stamp, boolean remembered) {
+    public record Version(long length, String stamp, String contents) {
         public Version(long length, String stamp) {
-            this(length, stamp, false);
+            this(length, stamp, "");
         }
 
-        public Version asRemembered() {
-            return new Version(length, stamp, true);
+        public Version with(String checksum) {
+            return new Version(length, stamp, checksum);
         }
 
         /** Whether the file is unchanged. */

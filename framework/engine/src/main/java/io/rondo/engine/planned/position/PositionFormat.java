@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * source          OWNER    TEXT        (COLUMN TYPE READ)…
  * files           OWNER    COLUMN…          those that are not read
  * directory       URI      ABSENCES         of the input above
- * file            NAME     LENGTH   STAMP   in the directory above; then a plus if the targets remember it
+ * file            NAME     LENGTH   STAMP   in the directory above; then perhaps a CHECKSUM
  * crc32c          CHECKSUM                  of all lines before
  * </pre>
  *
@@ -74,8 +74,8 @@ public final class PositionFormat {
                 line(text, "directory", uri, Integer.toString(directory.absences()));
                 directory.files().forEach((name, file) -> {
                     String length = Long.toString(file.length());
-                    if (file.remembered()) {
-                        line(text, "file", name, length, file.stamp(), "+");
+                    if (!file.contents().isEmpty()) {
+                        line(text, "file", name, length, file.stamp(), file.contents());
                     } else {
                         line(text, "file", name, length, file.stamp());
                     }
@@ -151,7 +151,9 @@ public final class PositionFormat {
             List<String> line = fields(text.substring(start, end));
             String kind = line.get(0);
             if (kind.equals("file") && files != null) {
-                files.put(line.get(1), new Version(Long.parseLong(line.get(2)), line.get(3), line.size() > 4));
+                files.put(
+                        line.get(1),
+                        new Version(Long.parseLong(line.get(2)), line.get(3), line.size() > 4 ? line.get(4) : ""));
             } else if (kind.equals("directory") && input != null) {
                 files = new LinkedHashMap<>();
                 input.directories.put(line.get(1), new Directory(Integer.parseInt(line.get(2)), files));

@@ -65,8 +65,11 @@ public record Evidence(
         public static final Position OPEN = new Position(true, false, "");
     }
 
-    /** @param skipping the command that skips it, or empty */
-    public record KnownFile(String file, String target, String skipping) {}
+    /**
+     * @param isCertain false if not all of its contents could be compared
+     * @param skipping the command that skips it, or empty
+     */
+    public record KnownFile(String file, String target, boolean isCertain, String skipping) {}
 
     /**
      * @param known some of the files whose contents a target has from this program, and that have not merely moved

@@ -64,7 +64,10 @@ public record LoadDecision(Action action, String reason, boolean doubtful) {
         boolean several = files.known().size() > 1;
         return new LoadDecision(
                 Action.CONFIRM,
-                first.target() + " has already got the contents of "
+                first.target()
+                        + (first.isCertain()
+                                ? " has already got the contents of "
+                                : " has got a file that Rondo cannot tell from ")
                         + files.known().stream()
                                 .limit(Evidence.Files.MAX_NAMED)
                                 .map(Evidence.KnownFile::file)

@@ -399,7 +399,9 @@ final class Increments {
                     path);
             found.pass(new TreeSet<>(listed.expired()), consumed, last.exists() && !marks);
             if (!marks && !explains && !known.outputsOf(numbers).isEmpty()) {
-                found.drop(returned(found, listed.files(), consumed));
+                List<Found> returned = returned(found, listed.files(), consumed);
+                known.digest(numbers, found.files());
+                found.drop(returned, file -> known.contentsOf(numbers, file));
             } else if (!marks && known.outputsOf(numbers).isEmpty()) {
                 found.warnOfRepeats(consumed);
             }
@@ -440,7 +442,14 @@ final class Increments {
                 if (consumed.find(uri).isEmpty() && !last.isWantedAgain(uri)) {
                     boolean same = original != null
                             && known.isSame(
-                                    numbers, file, original, Optional.ofNullable(byUri.get(original)), skipping);
+                                    numbers,
+                                    file,
+                                    original,
+                                    consumed.find(original)
+                                            .map(ConsumedFiles.Version::contents)
+                                            .orElse(""),
+                                    Optional.ofNullable(byUri.get(original)),
+                                    skipping);
                     (same ? returned : others).add(file);
                 }
             }

@@ -38,7 +38,11 @@ final class KnownFiles {
     private static final String NO_WORK = "0";
 
     /** What a target shows of one file. */
-    private record Match(String target, boolean hasRows, boolean byThisReader, Delivery earlier) {}
+    private record Match(String target, boolean hasRows, boolean byThisReader, Delivery earlier) {
+        boolean isOf(Optional<FileContents> contents) {
+            return contents.equals(Optional.of(earlier.contents()));
+        }
+    }
 
     private final DefinedJob job;
     private final JobPlan plan;
@@ -87,13 +91,13 @@ final class KnownFiles {
     }
 
     /** For each of an input's files, the deliveries of equal contents that the target still has. */
-    private List<List<Match>> matches(int output, int input, List<Found> files) {
+    private List<List<Match>> matches(int output, int input, List<Found> files, boolean exclusive) {
         List<Optional<FileContents>> contents = digests.of(input(input), files);
         Set<String> keys = contents.stream()
                 .flatMap(Optional::stream)
                 .map(FileContents::key)
                 .collect(Collectors.toSet());
-        Memo.Recollection recalled = keys.isEmpty() ? Memo.Recollection.NONE : memories.recall(output, keys);
+        Memo.Recollection recalled = keys.isEmpty() ? Memo.Recollection.NONE : memories.recall(output, keys, exclusive);
         if (recalled.holder().isPresent() && plan.runId().isEmpty()) {
             throw RondoException.user(
                     ErrorCode.OUTPUT_RESERVED, recalled.holder().get());
@@ -128,7 +132,7 @@ final class KnownFiles {
         List<List<Match>> all =
                 files.stream().<List<Match>>map(any -> new ArrayList<>()).toList();
         for (int output : outputsOf(inputs)) {
-            List<List<Match>> matches = matches(output, inputs.get(0), files);
+            List<List<Match>> matches = matches(output, inputs.get(0), files, false);
             for (int i = 0; i < files.size(); i++) {
                 all.get(i).addAll(matches.get(i));
             }
@@ -136,9 +140,15 @@ final class KnownFiles {
         List<Found> returned = new ArrayList<>();
         for (int i = 0; i < files.size(); i++) {
             long modified = files.get(i).file().modifiedMillis();
+            Optional<FileContents> own = digests.of(input(inputs.get(0)), files.get(i));
             if (all.get(i).stream()
-                    .anyMatch(match ->
-                            match.byThisReader && match.hasRows && match.earlier.modifiedMillis() == modified)) {
+                    .anyMatch(match -> match.byThisReader
+                            && match.hasRows
+                            && match.earlier.modifiedMillis() == modified
+                            // gzip keeps a file's time
+                            && (match.isOf(own)
+                                    || own.orElseThrow().form()
+                                            != match.earlier.contents().form()))) {
                 returned.add(files.get(i));
             } else {
                 note(inputs.get(0), files.get(i), all.get(i), skipping);
@@ -148,25 +158,51 @@ final class KnownFiles {
     }
 
     /**
-     * Judges a new file that has the length and stamp of one of which only the position knows, as after an upgrade. Returns whether it is
-     * that file.
+     * Judges a new file that has the length and stamp of one in the position. Today's targets may not know that one, as after an upgrade
+     * or with a directory for each day. Returns whether it is that file.
      *
+     * @param contents the original's, as {@link #contentsOf} has given them; empty if the position lacks them
      * @param original empty if it is gone
      */
-    boolean isSame(List<Integer> inputs, Found file, String originalUri, Optional<Found> original, String skipping) {
+    boolean isSame(
+            List<Integer> inputs,
+            Found file,
+            String originalUri,
+            String contents,
+            Optional<Found> original,
+            String skipping) {
         Input<?, ?> input = input(inputs.get(0));
-        if (original.isPresent() && !digests.of(input, original.get()).equals(digests.of(input, file))) {
+        String expected = contents.isEmpty()
+                ? original.map(there -> contentsOf(inputs, there)).orElse("")
+                : contents;
+        if (!expected.isEmpty() && !expected.equals(contentsOf(inputs, file))) {
             return false;
         }
         boolean same = original.isPresent()
                 ? original.get().file().modifiedMillis() == file.file().modifiedMillis()
                 : !FileDigests.keepsChecksums(file.storage())
-                        && originalUri.endsWith(
-                                file.file().uri().substring(file.file().uri().lastIndexOf('/')));
+                        && (!expected.isEmpty()
+                                || nameIn(originalUri).equals(nameIn(file.file().uri())));
         if (!same && plan.runId().isEmpty() && hasRows(input, file)) {
-            refuse(file, memories.nameOf(outputsOf(inputs).get(0)), skipping);
+            refuse(file, memories.nameOf(outputsOf(inputs).get(0)), !expected.isEmpty(), skipping);
         }
         return same;
+    }
+
+    private static String nameIn(String uri) {
+        return uri.substring(uri.lastIndexOf('/'));
+    }
+
+    /** Reads files side by side, ahead of the questions about each. */
+    void digest(List<Integer> inputs, List<Found> files) {
+        digests.of(input(inputs.get(0)), files);
+    }
+
+    /** For a position; empty if the file cannot be read. */
+    String contentsOf(List<Integer> inputs, Found file) {
+        return digests.of(input(inputs.get(0)), file)
+                .map(FileContents::checksum)
+                .orElse("");
     }
 
     private void note(int input, Found file, List<Match> matches, String skipping) {
@@ -181,17 +217,18 @@ final class KnownFiles {
                 .filter(Match::byThisReader)
                 .findFirst()
                 .ifPresentOrElse(
-                        match -> refuse(file, match.target, skipping),
+                        match -> refuse(file, match.target, match.isOf(digests.of(input(input), file)), skipping),
                         () -> Warnings.notice(
                                 withRows.get(0).target + " has rows of the same input from another program,"
                                         + " or from other parameters. This run adds its own."));
     }
 
-    private void refuse(Found file, String target, String skipping) {
+    private void refuse(Found file, String target, boolean isCertain, String skipping) {
         String name = LocalStorage.readable(file.file().uri());
         known.putIfAbsent(
                 name,
-                new Evidence.KnownFile(name, target, skipping.isEmpty() ? "" : skipping + " " + ShellWords.path(name)));
+                new Evidence.KnownFile(
+                        name, target, isCertain, skipping.isEmpty() ? "" : skipping + " " + ShellWords.path(name)));
     }
 
     /** A file that cannot be read as rows is taken to have some. */
@@ -223,24 +260,26 @@ final class KnownFiles {
                     files.values().stream().flatMap(List::stream).toList());
         }
         boolean repeats = repeatable;
+        boolean hasRows = false; // a load without rows may as well run again
         List<Runnable> notes = new ArrayList<>();
         for (int output : inputsOf.keySet()) {
             for (int input :
                     inputsOf.get(output).stream().filter(files::containsKey).toArray()) {
                 List<Found> listed = files.get(input);
-                List<List<Match>> matches = matches(output, input, listed);
+                List<List<Match>> matches = matches(output, input, listed, true);
                 for (int i = 0; i < listed.size(); i++) {
                     Found file = listed.get(i);
                     List<Match> ofFile = matches.get(i);
                     repeats &= ofFile.stream()
                             .anyMatch(match -> match.byThisReader
                                     && match.earlier.work().equals(work)
-                                    && digests.of(input(input), file).equals(Optional.of(match.earlier.contents())));
+                                    && match.isOf(digests.of(input(input), file)));
+                    hasRows |= ofFile.stream().anyMatch(Match::hasRows);
                     notes.add(() -> note(input, file, ofFile, ""));
                 }
             }
         }
-        if (repeats && !notes.isEmpty() && hasOutputs.getAsBoolean()) {
+        if (repeats && hasRows && hasOutputs.getAsBoolean()) {
             return new Evidence.Files(List.of(), true);
         }
         notes.forEach(Runnable::run);

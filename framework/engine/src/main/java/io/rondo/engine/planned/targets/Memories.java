@@ -2,6 +2,7 @@ package io.rondo.engine.planned.targets;
 
 import io.rondo.api.SaveMode;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.io.Memo;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.slf4j.LoggerFactory;
 
 /**
  * What the targets of one job remember, and what the job will leave with them. A table keeps its {@link Memo}s in its ledger, and a
@@ -31,6 +31,8 @@ import org.slf4j.LoggerFactory;
 final class Memories {
     private final JobPlan plan;
     private final Function<String, Storage> storages;
+
+    private final boolean isLocal;
 
     /** The URIs of the outputs that have a list. */
     private final Map<Integer, String> directories = new TreeMap<>();
@@ -47,6 +49,7 @@ final class Memories {
     Memories(JobPlan plan, Set<Integer> remembering, Function<String, Storage> storages, PathResolution paths) {
         this.plan = plan;
         this.storages = storages;
+        this.isLocal = paths.local();
         for (int output = 0; output < plan.outputs().size(); output++) {
             var files = plan.outputs().get(output).files();
             if (files.isPresent()
@@ -92,8 +95,12 @@ final class Memories {
                         .target();
     }
 
-    /** A submitter may not reach a table that its workers do. The job's reservation then looks for its exclusive memos. */
-    Recollection recall(int output, Set<String> keys) {
+    /**
+     * A submitter may not reach a table that its cluster's workers do.
+     *
+     * @param exclusive whether the job leaves such memos under these keys, so that its reservation looks for them too
+     */
+    Recollection recall(int output, Set<String> keys, boolean exclusive) {
         if (directories.containsKey(output)) {
             return list(output).recall(keys);
         }
@@ -105,7 +112,12 @@ final class Memories {
                             .filter(sinks -> sinks.outputs().contains(output))
                             .forEach(sinks -> found.add(sinks.recall(output, keys))));
         } catch (RondoException unreachable) {
-            LoggerFactory.getLogger(Memories.class).debug("{}", unreachable.getMessage());
+            if (!exclusive && isLocal) {
+                throw unreachable;
+            } else if (!exclusive) {
+                Warnings.give("It is not known whether " + nameOf(output) + " has this run's input already. "
+                        + unreachable.getMessage());
+            }
             found.add(Recollection.NONE);
         }
         seen.merge(output, found.get(0).latest(), Math::min);

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The files of an input that no committed run has read. Only names tell that, so neither their order nor their times
@@ -93,12 +94,12 @@ record NewFiles(
         return new NewFiles(files, next, old, waiting, !changes.isEmpty(), new ArrayList<>());
     }
 
-    /** Leaves some files out, and notes that the targets remember all those that were new. */
-    void drop(List<Found> known) {
+    /** Leaves some files out, and notes the contents of all that were new. */
+    void drop(List<Found> known, Function<Found, String> contents) {
         for (Found found : files) {
             next.add(
                     found.file().uri(),
-                    next.find(found.file().uri()).orElseThrow().asRemembered());
+                    next.find(found.file().uri()).orElseThrow().with(contents.apply(found)));
         }
         files.removeAll(new HashSet<>(known));
         known.forEach(found -> returned.add(LocalStorage.readable(found.file().uri())));
@@ -124,7 +125,7 @@ record NewFiles(
     }
 
     /**
-     * The new files that are links to others, or that have the length and stamp of one which no target remembers, each with the URI of that
+     * The new files that are links to others, or that have the length and stamp of one that was read, each with the URI of that
      * one. They may have been moved, or copied with their time.
      */
     Map<String, String> repeats(ConsumedFiles consumed) {
@@ -140,7 +141,7 @@ record NewFiles(
         alike.values().stream().filter(uris -> uris.size() > 1).forEach(uris -> findLinks(uris, originals));
         if (!alike.isEmpty()) {
             consumed.forEach((uri, version) -> {
-                List<String> repeats = alike.remove(version);
+                List<String> repeats = alike.remove(version.with(""));
                 if (repeats != null) {
                     repeats.forEach(repeat -> originals.put(repeat, uri));
                 }

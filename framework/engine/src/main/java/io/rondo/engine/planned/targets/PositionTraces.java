@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Refuses a run whose position and targets disagree. Each run that adds rows leaves a trace with its targets, and so a target
  * can tell that a position is lost or out of date, and a position that a target was emptied. For one run of one position.
  *
- * <p>A target has one trace of each input. A source that has no files also leaves one for each position from which it has gone on.
+ * <p>A target has one trace of each input, and one of the last reset. A source that has no files also leaves one for each position from which it has gone on.
  */
 final class PositionTraces {
     /** Begins the name of an output's note among the position's targets. */
@@ -35,7 +35,7 @@ final class PositionTraces {
     private final Position last;
     private final Position next;
 
-    /** Stands for the reset that has removed the position; empty if there was none, or if the position exists. */
+    /** Stands for the last reset of the position, if there was one. */
     private final Optional<String> reset;
 
     /** Whether a target has got a run since that reset. */
@@ -46,7 +46,7 @@ final class PositionTraces {
         this.position = directory.toString();
         this.last = last;
         this.next = next;
-        this.reset = last.exists() ? Optional.empty() : directory.lastReset();
+        this.reset = directory.lastReset();
     }
 
     /** Whether it can tell that a target of this position was emptied. */
@@ -56,7 +56,7 @@ final class PositionTraces {
 
     /** Whether the user has asked that all is read again. Known once the outputs are {@linkplain #check checked}. */
     boolean startsOver() {
-        return reset.isPresent() && !resetIsUsed;
+        return !last.exists() && reset.isPresent() && !resetIsUsed;
     }
 
     /**
@@ -72,21 +72,21 @@ final class PositionTraces {
             String reader,
             Optional<Boolean> hasRows) {
         String ofInput = Memo.keyOf("input " + owner);
-        Optional<String> ofStart = reset.or(() -> Optional.of(last.id()).filter(id -> !id.isEmpty() && !ofFiles))
-                .map(start -> Memo.keyOf("after " + start + " " + owner));
+        Optional<String> ofReset = reset.map(start -> Memo.keyOf("after " + start + " " + owner));
+        Optional<String> ofStart = last.exists()
+                ? Optional.of(Memo.keyOf("after " + last.id() + " " + owner)).filter(any -> !ofFiles)
+                : Optional.of(ofReset.orElse(ofInput));
         Set<String> keys = new TreeSet<>(Set.of(ofInput));
+        ofReset.ifPresent(keys::add);
         ofStart.ifPresent(keys::add);
         List<Recalled> traces = output.stream()
-                .flatMap(place -> memories.recall(place, keys).found().stream())
+                .flatMap(place -> memories.recall(place, keys, false).found().stream())
                 .filter(found -> found.memo().reader().equals(reader))
                 .toList();
 
-        Optional<String> usedUp = ofStart.isPresent() || !last.exists()
-                ? under(ofStart.orElse(ofInput), traces)
-                        .filter(Recalled::isInTarget)
-                        .findFirst()
-                        .map(PositionTraces::path)
-                : Optional.empty();
+        Optional<String> usedUp = ofStart.flatMap(
+                        key -> under(key, traces).filter(Recalled::isInTarget).findFirst())
+                .map(PositionTraces::path);
         if (usedUp.isPresent()) {
             resetIsUsed = true;
             refuseLost(target, owner, usedUp.get());
@@ -104,9 +104,7 @@ final class PositionTraces {
         }
 
         String detail = URLEncoder.encode(position, StandardCharsets.UTF_8);
-        if (under(ofInput, traces).anyMatch(Recalled::isInTarget)) {
-            keys.remove(ofInput);
-        }
+        keys.removeIf(key -> under(key, traces).anyMatch(Recalled::isInTarget));
         output.ifPresent(place -> keys.forEach(key -> memories.leave(place, new Memo(key, reader, detail), false)));
     }
 

@@ -100,7 +100,7 @@ class LoadDecisionTest {
     @Test
     void filesDecideForALoadWithoutAnId() {
         Evidence.Files retry = new Evidence.Files(List.of(), true);
-        Evidence.Files known = new Evidence.Files(List.of(new Evidence.KnownFile("a.csv", "orders", "")), false);
+        Evidence.Files known = new Evidence.Files(List.of(new Evidence.KnownFile("a.csv", "orders", true, "")), false);
         assertEquals("DONE", outcome(LoadDecision.of(Evidence.of("", false).withFiles(retry))));
         assertEquals(
                 "loaded-before", outcome(LoadDecision.of(Evidence.of("", false).withFiles(known))));
