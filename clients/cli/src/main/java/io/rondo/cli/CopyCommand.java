@@ -159,7 +159,7 @@ public final class CopyCommand extends Command {
                     }
                     return compare(comparison(given, engine), jobs, reporting, line);
                 }
-                if (line.hasOption("rising") && !line.hasOption("dry-run") && isFirstRunPending(given, engine)) {
+                if (given.mirrors() && !line.hasOption("dry-run") && isRunPending(given, engine)) {
                     // Only its recovery shows whether the target's tables are this mirror's.
                     Survey.Result whole = survey(given.overwriting(), engine);
                     ofSurvey.putAll(whole.settings(given));
@@ -171,6 +171,7 @@ public final class CopyCommand extends Command {
                     Survey.Result found = settings.has(SettingKey.RUN_ID) && !line.hasOption("dry-run")
                             ? surveyForRetry(given, engine, ofSurvey)
                             : survey(given, engine);
+                    found.requireSameMirror();
                     found.assumptions().forEach(Warnings::notice);
                     if (!ofSurvey.containsKey(JobPlan.TAKEN)) { // such a job changes nothing
                         tellChanges(given, found, engine, line.hasOption("dry-run") || onCluster);
@@ -186,10 +187,10 @@ public final class CopyCommand extends Command {
                         return await(
                                 job(rondo, given, transfers, jars, fetched, ofJob, settings), reporting, report, line);
                     } catch (RondoException e) {
-                        if (!e.code().equals("position-moved") || !ofSurvey.containsKey(JobPlan.BEGINS_MIRROR)) {
+                        if (!e.code().equals("position-moved") || !given.mirrors()) {
                             throw e;
                         }
-                        ofSurvey.clear(); // another run has begun the mirror since the survey, so survey again
+                        ofSurvey.clear(); // another run has committed since the survey, so survey again
                     }
                 }
             }
@@ -221,10 +222,10 @@ public final class CopyCommand extends Command {
         return settings.has(SettingKey.REJECTS) ? job.mode(SaveMode.APPEND) : job; // each target has a mode of its own
     }
 
-    private static boolean isFirstRunPending(CopyArguments given, Engine engine) {
+    private static boolean isRunPending(CopyArguments given, Engine engine) {
         JobStorages.Use files = JobStorages.use(engine::storage);
         try (files) {
-            return MirrorPosition.of(given).isPending();
+            return MirrorPosition.isPending(given);
         }
     }
 

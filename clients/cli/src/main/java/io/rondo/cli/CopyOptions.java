@@ -37,7 +37,7 @@ final class CopyOptions {
 
     /** A comparison ignores these options, so that {@code --compare} can be added to any copy's command. */
     private static final Pattern OF_WRITING =
-            Pattern.compile("--(overwrite|replace-rows|append|incremental|rising|deletes)=");
+            Pattern.compile("--(overwrite|replace-rows|append|incremental|rising|trust-cursor|deletes|keep-deleted)=");
 
     private CopyOptions() {}
 
@@ -66,12 +66,18 @@ final class CopyOptions {
                         option(
                                 "rising",
                                 "COLUMNS",
-                                "with --incremental: the columns that rise with each change of a row; a table without one, or without a primary key, is replaced"))
+                                "for --trust-cursor: the columns that rise with each change of a row, as COLUMN or TABLE.COLUMN"))
+                .addOption(option(
+                        "trust-cursor",
+                        null,
+                        "in a mirror: read only the rows whose --rising column has risen, and miss other updates"))
                 .addOption(option(
                         "compare",
                         null,
                         "compare the copy with its source row by row, change nothing, and exit with 1 if they differ"))
-                .addOption(option("deletes", null, "with --rising: delete the rows whose keys the source lacks"))
+                .addOption(option(
+                        "deletes", null, "in a mirror: delete the rows whose keys the source lacks; the default"))
+                .addOption(option("keep-deleted", null, "in a mirror: keep the rows whose keys the source lacks"))
                 .addOption(option(
                         "connections",
                         "N",
@@ -151,8 +157,8 @@ final class CopyOptions {
                 !line.hasOption("append") || !(line.hasOption("overwrite") || line.hasOption("incremental")),
                 "--append goes with neither --overwrite nor --incremental.");
         require(
-                !line.hasOption("overwrite") || !line.hasOption("incremental") || line.hasOption("rising"),
-                "--overwrite goes with --incremental only in a mirror, which has --rising.");
+                !line.hasOption("overwrite") || !line.hasOption("incremental") || from.startsWith(Location.JDBC),
+                "--overwrite goes with --incremental only in a mirror of a database.");
         require(
                 line.getArgList().stream()
                         .allMatch(place -> Location.isAddress(place)
@@ -204,12 +210,15 @@ final class CopyOptions {
                 "property",
                 "secret");
         boolean mirrors = from.startsWith(Location.JDBC) && line.hasOption("incremental");
-        onlyIf(line, mirrors, "--incremental from a database", "rising", "deletes");
+        onlyIf(line, mirrors, "--incremental from a database", "rising", "trust-cursor", "deletes", "keep-deleted");
+        require(
+                !line.hasOption("deletes") || !line.hasOption("keep-deleted"),
+                "Give --deletes or --keep-deleted, not both.");
         require(
                 !mirrors || Location.isAddress(to),
                 "Rows in files cannot be updated. Copy into Iceberg or a database, or give --overwrite in place of --incremental.");
         require(
-                !mirrors || line.hasOption("rising"),
+                !line.hasOption("trust-cursor") || line.hasOption("rising"),
                 "Name the columns that show what has changed, as in --rising updated_at.");
         require(
                 !to.startsWith(Location.ICEBERG + Location.JDBC)

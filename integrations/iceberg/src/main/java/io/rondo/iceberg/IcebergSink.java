@@ -66,8 +66,8 @@ public final class IcebergSink<R> implements JointSink<Object, R>, TrackedSink.F
 
     /**
      * The same sink for a table that is a copy of the job's source, and has the record's columns. Before the first task, it
-     * creates the table, adds and widens columns, and makes them optional. A job that fails removes the columns that it has
-     * added. The commit <b>drops the columns that the record
+     * creates the table, adds and widens columns, and makes them optional. A job that fails leaves those changes.
+     * The commit <b>drops the columns that the record
      * lacks</b>. Only an overwrite can give a column a type that is not wider. If this is an upsert of a database's
      * incremental rows, a table that is new or empty gets all rows of the source.
      */

@@ -241,6 +241,11 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema, Loading
     }
 
     @Override
+    public Map<String, Spelling> spellings(String table) throws Exception {
+        return new TargetColumns(database).spellings(sql(table));
+    }
+
+    @Override
     public List<Changes> changesBy(List<Sink<Object, Row>> sinks) throws Exception {
         return new TargetColumns(database).changesBy(sinks);
     }

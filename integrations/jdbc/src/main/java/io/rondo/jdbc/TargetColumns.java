@@ -9,6 +9,7 @@ import io.rondo.formats.table.Row;
 import io.rondo.formats.table.Schema;
 import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Tables.Changes;
+import io.rondo.formats.table.Tables.Spelling;
 import io.rondo.jdbc.connection.Database;
 import io.rondo.jdbc.connection.Link;
 import io.rondo.jdbc.connection.Session;
@@ -31,6 +32,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.Temporal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +66,20 @@ record TargetColumns(Database database) {
             }
         }
         return Shapes.schemaOf(List.copyOf(members.values()));
+    }
+
+    Map<String, Spelling> spellings(String sql) throws Exception {
+        Map<String, Spelling> spellings = new HashMap<>();
+        try (Session session = database.connectToExisting()) {
+            for (SourceColumn column : new Relation(session, sql).columns()) {
+                if (column.typeName().matches("(?i)(bp)?char")) {
+                    spellings.put(column.name(), Spelling.PADDED);
+                } else if (column.typeName().matches("jsonb|JSON")) { // PostgreSQL's json keeps its text
+                    spellings.put(column.name(), Spelling.JSON);
+                }
+            }
+        }
+        return spellings;
     }
 
     boolean readsOtherTime(List<String> texts) throws IOException {

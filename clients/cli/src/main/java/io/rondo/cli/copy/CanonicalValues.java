@@ -14,6 +14,7 @@ import io.rondo.formats.row.StoredValues;
 import io.rondo.formats.shape.Shape;
 import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Row;
+import io.rondo.formats.table.Tables;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -60,6 +61,22 @@ final class CanonicalValues {
         return (isText && TargetTypes.hasDate(copy)) || (zoned && given.has("time-zone"))
                 ? given.target().orElseThrow().timesAsStored(zoned)
                 : UnaryOperator.identity();
+    }
+
+    /** What a value of either side stands for, where the copy's column stores text in a form of its own. */
+    UnaryOperator<Object> meaning(Tables.Spelling spelling) {
+        return switch (spelling) {
+            case JSON -> this::document;
+            case PADDED -> value -> value instanceof String text ? withoutPadding(text) : value;
+        };
+    }
+
+    private static String withoutPadding(String text) {
+        int end = text.length();
+        while (end > 0 && text.charAt(end - 1) == ' ') {
+            end--;
+        }
+        return text.substring(0, end);
     }
 
     private Object document(Object value) {
@@ -115,7 +132,8 @@ final class CanonicalValues {
         return Math.abs(exact.scale()) > MAX_ZEROS ? exact.toString() : exact.toPlainString();
     }
 
-    private Object converted(Object value, ColumnType type) {
+    /** The value in the common type, or as it is if that cannot hold it. */
+    Object converted(Object value, ColumnType type) {
         try {
             if (!(type instanceof ScalarType scalar)) {
                 return value instanceof String text ? json.read(text, type) : value;

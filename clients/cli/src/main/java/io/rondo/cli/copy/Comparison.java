@@ -83,6 +83,9 @@ public final class Comparison {
                     .filter(table -> table.name().equals(transfer.target()))
                     .findFirst()
                     .map(table -> withDeclaredText(given, transfer.table(), table));
+            if (copy.isPresent()) {
+                copy = Optional.of(withSpellings(given, transfer.table(), copy.get()));
+            }
             if (copy.isPresent() && !Location.isAddress(given.from())) {
                 copy = Optional.of(withDocumentsAndBytes(copy.get(), target.typesOf(transfer.target())));
             }
@@ -92,7 +95,7 @@ public final class Comparison {
     }
 
     /** A value that only text can hold, such as the date {@code infinity}, may be in the copy's database too. */
-    private static Table withDeclaredText(CopyArguments given, Table source, Table copy) {
+    static Table withDeclaredText(CopyArguments given, Table source, Table copy) {
         Schema schema = copy.schema();
         if (given.from().startsWith(Location.JDBC) && given.to().startsWith(Location.JDBC)) {
             Map<String, String> names = new TablePair(source, Optional.of(copy)).columns();
@@ -103,6 +106,26 @@ public final class Comparison {
             }
         }
         return copy.withSchema(schema);
+    }
+
+    /** Notes the columns that store a table's text in another form than their source, as {@link TablePair#spellingOf} reads it. */
+    static Table withSpellings(CopyArguments given, Table source, Table copy) throws Exception {
+        if (given.source().isEmpty() || !given.hasServer()) {
+            return copy;
+        }
+        Map<String, Tables.Spelling> ofCopy = given.target().orElseThrow().spellings(copy.name());
+        Map<String, Tables.Spelling> ofSource =
+                ofCopy.isEmpty() ? Map.of() : given.source().get().spellings(source.name());
+        Map<String, String> other = new HashMap<>();
+        new TablePair(source, Optional.of(copy)).columns().forEach((name, inCopy) -> {
+            Tables.Spelling spelling = ofCopy.get(inCopy);
+            // Two columns of JSON agree as they are if their databases are of one kind. Padding depends on the length.
+            boolean agrees = spelling == Tables.Spelling.JSON && ofSource.get(name) == spelling && given.hasOneKind();
+            if (spelling != null && !agrees && source.schema().typeOf(name) == String.class) {
+                other.put(inCopy, spelling.name());
+            }
+        });
+        return copy.withDeclaredTypes(other);
     }
 
     /** A load from files goes by what such columns are declared as, whatever they hold. */

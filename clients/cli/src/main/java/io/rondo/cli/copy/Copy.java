@@ -3,12 +3,13 @@ package io.rondo.cli.copy;
 import io.rondo.api.Args;
 import io.rondo.api.Counter;
 import io.rondo.api.Dataset;
-import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.io.Origin;
 import io.rondo.api.io.Sink;
+import io.rondo.base.error.Finding;
+import io.rondo.base.log.Warnings;
 import io.rondo.formats.table.Row;
 import io.rondo.formats.table.Rows;
 import io.rondo.formats.table.Schema;
@@ -25,7 +26,7 @@ public final class Copy implements Program {
 
     public static final String DELETED = "deleted";
 
-    private static final String MARK = "rondo_deleted";
+    private static final String MARK = DifferingRows.MARK;
 
     public static List<String> arguments(CopyArguments given, PackedTransfers transfers) {
         List<String> words = new ArrayList<>(List.of(given.from(), given.to(), transfers.argument()));
@@ -55,13 +56,17 @@ public final class Copy implements Program {
             case CREATE, REPLACE, REWRITE, REWRITE_WITH_REJECTS ->
                 keepsTypes ? target.replaceKeepingTypes(copy, given.declared(transfer.table())) : target.replace(copy);
             case REFILL -> target.replaceRows(copy);
-            case UPSERT, UPSERT_AND_DELETE -> target.upsert(copy, Optional.empty());
+            case UPSERT, UPSERT_AND_DELETE, UPSERT_AND_DELETE_WITH_REJECTS -> target.upsert(copy, Optional.empty());
         };
     }
 
     private record Steps(Plan plan, CopyArguments given, Optional<Tables> source, Optional<Tables> target) {
         void add(Transfer transfer, String number) {
             Dataset<Long, Row> read = plan.read(origin(transfer));
+            if (transfer.compares()) {
+                repair(read, transfer, number);
+                return;
+            }
             Rows rows = counted(read, plan.counter(COPIED, number));
             // Which columns the target lacks must not show in the job, since its own commit changes that.
             if (transfer.action().appends()) {
@@ -69,14 +74,11 @@ public final class Copy implements Program {
             }
             if (target.isEmpty()) {
                 FileTarget.of(given).write(rows, transfer);
-            } else if (transfer.action() == Transfer.Action.UPSERT_AND_DELETE) {
+            } else if (transfer.action().deletes()) {
                 Rows gone = counted(deletedKeys(transfer), plan.counter(DELETED, number));
-                Rows changes = rows.withColumn(MARK, Boolean.class, row -> false)
-                        .union(gone.withColumn(MARK, Boolean.class, row -> true));
-                Table copy = transfer.table().withName(transfer.target()).withSchema(changes.schema());
-                changes.dataset().write(target.get().upsert(copy, Optional.of(MARK)));
+                upsert(marked(rows, false).union(marked(gone, true)), transfer);
             } else if (transfer.action().rewrites()) {
-                // The survey has found no deleted key, but the source may have deleted one since.
+
                 Dataset<Row, Row> gone = transfer.action() == Transfer.Action.REWRITE
                         ? keysMissingFrom(Rows.of(read), transfer)
                         : deletedKeys(transfer);
@@ -86,10 +88,41 @@ public final class Copy implements Program {
             }
         }
 
+        /** Writes the rows in which the copy differs from its source. */
+        private void repair(Dataset<Long, Row> read, Transfer transfer, String number) {
+            Rows changes = new DifferingRows(given, new TablePair(transfer.table(), transfer.copy()))
+                    .between(
+                            read,
+                            plan.read(PresentRows.of(
+                                    target.orElseThrow(), transfer.copy().orElseThrow())),
+                            transfer.action() == Transfer.Action.UPSERT_AND_DELETE);
+            if (transfer.action() == Transfer.Action.UPSERT_AND_DELETE_WITH_REJECTS) {
+                changes = changes.union(marked(Rows.of(deletedKeys(transfer)), true));
+            }
+            Counter copied = plan.counter(COPIED, number);
+            Counter deleted = plan.counter(DELETED, number);
+            upsert(
+                    changes.filter(row -> {
+                        (row.get(MARK, Boolean.class) ? deleted : copied).add(1);
+                        return true;
+                    }),
+                    transfer);
+        }
+
+        private static Rows marked(Rows rows, boolean deletes) {
+            return deletes
+                    ? rows.withColumn(MARK, Boolean.class, row -> true)
+                    : rows.withColumn(MARK, Boolean.class, row -> false);
+        }
+
+        private void upsert(Rows changes, Transfer transfer) {
+            Table copy = transfer.table().withName(transfer.target()).withSchema(changes.schema());
+            changes.dataset().write(target.orElseThrow().upsert(copy, Optional.of(MARK)));
+        }
+
         private Origin<Long, Row> origin(Transfer transfer) {
             Table table = transfer.table();
-            Optional<String> position =
-                    given.one("incremental").filter(any -> transfer.action().isIncremental());
+            Optional<String> position = given.one("incremental").filter(any -> transfer.isIncremental());
             if (source.isEmpty()) {
                 Input<Long, Row> files = Rows.input(given.from(), table);
                 return position.map(files::incremental).orElse(files);
@@ -101,29 +134,40 @@ public final class Copy implements Program {
 
         /** They must not depend on the changed rows: the planner reads a source again only if its rows pass one by one. */
         private Dataset<Row, Row> deletedKeys(Transfer transfer) {
-            return keysMissingFrom(Rows.of(plan.read(source.orElseThrow().read(keysOf(transfer.table())))), transfer);
+            return keysMissingFrom(Rows.of(plan.read(source.orElseThrow().read(keysOf(transfer)))), transfer);
         }
 
         /** The keys of the target's table that none of these rows has. */
         private Dataset<Row, Row> keysMissingFrom(Rows living, Transfer transfer) {
-            Table keys = keysOf(transfer.table());
-            Rows copied = Rows.of(plan.read(PresentRows.of(target.orElseThrow(), keys.withName(transfer.target()))));
-            return copied.keyBy(keys.key()).antiJoin(living.keyBy(keys.key()));
+            Table keys = keysOf(transfer);
+            Rows copied = Rows.of(plan.read(PresentRows.of(
+                    target.orElseThrow(),
+                    transfer.copy()
+                            .filter(any -> transfer.action().rewrites())
+                            .orElse(keys.withName(transfer.target())))));
+            return copied.keyBy(keys.schema().names())
+                    .antiJoin(living.keyBy(keys.schema().names()));
         }
 
         /** The same rows. The union adds none: it only leads the check to an output, so that the check runs. */
         private static Dataset<Row, Row> failingOnAny(Dataset<Row, Row> deletedKeys, Rows rows, Transfer transfer) {
             String copy = transfer.target();
-            List<String> key = transfer.table().key();
-            Dataset<Row, Row> none = deletedKeys.map(deleted -> {
-                throw new IllegalPlan("The source has deleted a row that " + copy + " keeps, so this run cannot replace"
-                        + " that table's rows. It has changed nothing. Run the copy again.");
+            List<String> key = keysOf(transfer).schema().names();
+            Dataset<Row, Row> none = deletedKeys.filter(deleted -> {
+                Warnings.refuse(Finding.KEPT_ROWS_LOST, Mirror.loss(copy, "has rows that its source lacks"));
+                return false;
             });
-            return rows.keyBy(key).union(Rows.of(none, rows.schema()).keyBy(key));
+            return rows.keyBy(key).union(Rows.of(none).conform(rows.schema()).keyBy(key));
         }
 
-        private static Table keysOf(Table table) {
-            return table.withSchema(table.schema().select(table.key()));
+        /** The source with the columns by which its rows are found in the target. */
+        private static Table keysOf(Transfer transfer) {
+            Table table = transfer.table();
+            return table.withSchema(table.schema()
+                    .select(transfer.copy()
+                            .filter(any -> transfer.action().rewrites())
+                            .map(copy -> copy.schema().names())
+                            .orElse(table.key())));
         }
 
         private static Rows counted(Dataset<?, Row> rows, Counter counter) {

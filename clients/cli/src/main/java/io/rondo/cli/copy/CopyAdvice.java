@@ -15,7 +15,7 @@ public final class CopyAdvice {
 
     /** The ways on after a value was refused. */
     public static String forValues(CopyArguments given) {
-        boolean appends = given.has("append") || (given.has("incremental") && !given.has("rising"));
+        boolean appends = given.has("append") || (given.has("incremental") && !given.mirrors());
         String widen = given.to().startsWith(Location.JDBC) && !given.to().startsWith("jdbc:sqlite:")
                 ? "widen it with ALTER TABLE"
                 : Advice.REWRITE;

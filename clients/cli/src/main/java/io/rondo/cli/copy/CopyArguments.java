@@ -67,6 +67,21 @@ public final class CopyArguments extends OptionValues {
         return to.startsWith(Location.JDBC) && !to.startsWith("jdbc:sqlite:");
     }
 
+    /** Whether the source and the target are databases of one kind. */
+    boolean hasOneKind() {
+        return from.startsWith(Location.JDBC)
+                && to.startsWith(from.substring(0, from.indexOf(':', Location.JDBC.length()) + 1));
+    }
+
+    /** Whether the copy keeps a mirror. */
+    public boolean mirrors() {
+        return from.startsWith(Location.JDBC) && has("incremental");
+    }
+
+    boolean keepsDeleted() {
+        return has("keep-deleted");
+    }
+
     /** A region or an offset. Systems disagree on what names such as CET and UTC+2 mean. */
     public static Optional<ZoneId> zone(String name) {
         try {

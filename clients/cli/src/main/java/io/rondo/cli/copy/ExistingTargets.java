@@ -76,7 +76,7 @@ public final class ExistingTargets {
                 values.get().tellOfSpellings(result, twins);
             }
         }
-        return new Transfer(result, transfer.target(), transfer.action(), transfer.rising());
+        return transfer.withTable(result);
     }
 
     /** A directory of CSV keeps the columns that only files have had which are no longer opened. */

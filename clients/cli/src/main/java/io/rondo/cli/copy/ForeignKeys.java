@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Fits a copy to the foreign keys that its target has. */
 final class ForeignKeys {
@@ -38,8 +37,7 @@ final class ForeignKeys {
                 throw new IllegalPlan("Replacing the rows of " + parent + " would delete or change those of "
                         + reference.child() + ", which refer to them. Copy that table too, or drop its foreign key.");
             } else if (child != null && !child.action().replaces()) {
-                waiting.put(
-                        child.target(), new Transfer(child.table(), child.target(), Action.REPLACE, Optional.empty()));
+                waiting.put(child.target(), new Transfer(child.table(), child.target(), Action.REPLACE));
                 replaceChildren(child.target());
             }
         }

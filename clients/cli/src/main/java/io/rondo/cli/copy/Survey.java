@@ -24,17 +24,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Looks at a copy's source and target, and decides what to do with each table. It changes nothing. */
 public final class Survey {
-    /** The stages that the search for one table's deleted keys adds, at most. */
-    private static final int STAGES_OF_DELETES = 5;
-
-    /** Iceberg takes no such keys, and they need not come back from a database as they were written. */
-    private static final Set<Class<?>> UNFIT_KEYS = Set.of(Float.class, Double.class, List.class);
 
     private static final long ONE_SPLIT = 1L << 40;
 
@@ -51,8 +47,7 @@ public final class Survey {
 
     private List<String> present = List.of();
     private List<String> assumptions = List.of();
-    private int spareStages;
-    private boolean beginsMirror;
+    private Optional<Mirror> mirror = Optional.empty();
 
     private Survey(CopyArguments given, boolean hasRejects) {
         this.hasRejects = hasRejects;
@@ -65,25 +60,34 @@ public final class Survey {
      * What a copy is to do.
      *
      * @param isIdle whether an inbox is empty. Its job is planned all the same, to finish dead runs, but has no true columns.
-     * @param beginsMirror whether the copy is a mirror that had no position when it was surveyed
+     * @param position empty unless the copy is a mirror
      * @param assumptions notices on how values are read. They may concern a copy that is right, so a quiet one omits them.
      */
-    public record Result(List<Transfer> transfers, boolean isIdle, boolean beginsMirror, List<String> assumptions) {
+    public record Result(
+            List<Transfer> transfers, boolean isIdle, Optional<MirrorPosition> position, List<String> assumptions) {
         /** Those that the job needs besides the user's. */
         public Map<String, String> settings(CopyArguments given) {
             if (isIdle) {
                 return Map.of(JobPlan.ONLY_RECOVERS, "true");
             } else if (given.has("append") && Location.isAddress(given.from())) {
                 return Map.of(JobPlan.APPENDS_ONCE, "true");
-            } else if (beginsMirror
-                    && transfers.stream().anyMatch(transfer -> transfer.action().isIncremental())) {
-                return Map.of(JobPlan.BEGINS_MIRROR, "true");
             }
-            return given.one("incremental")
-                    .filter(any -> transfers.stream()
-                            .noneMatch(transfer -> transfer.action().isIncremental()))
-                    .map(path -> Map.of(JobPlan.UNUSED_POSITION, path))
-                    .orElse(Map.of());
+            Map<String, String> settings = new TreeMap<>();
+            position.ifPresent(found -> {
+                settings.putAll(found.settings());
+                settings.put(
+                        JobPlan.GET_DIFFERENCES,
+                        IntStream.range(0, transfers.size())
+                                .filter(output -> transfers.get(output).compares())
+                                .mapToObj(Integer::toString)
+                                .collect(Collectors.joining(",")));
+            });
+            return settings;
+        }
+
+        /** Not a part of the survey, since a dead run is recovered in any case. */
+        public void requireSameMirror() {
+            position.ifPresent(found -> found.requireSameMirror(transfers));
         }
     }
 
@@ -107,7 +111,7 @@ public final class Survey {
         notes.forEach(note -> source.tell(note, survey::isTyped));
         orRefuse("input-unreadable", unreadable, () -> survey.noticesOfSource(transfers))
                 .forEach(Warnings::notice);
-        return new Result(transfers, isIdle, survey.beginsMirror, survey.assumptions);
+        return new Result(transfers, isIdle, survey.mirror.map(Mirror::position), survey.assumptions);
     }
 
     private boolean isTyped(String path) {
@@ -119,30 +123,13 @@ public final class Survey {
         if (tables.isEmpty()) {
             return List.of();
         }
-        List<Transfer> mirrored =
-                transfers.stream().filter(one -> one.rising().isPresent()).toList();
+
         List<String> notices = new ArrayList<>(tables.get().notices(Role.SOURCE, namesOf(transfers)));
         List<Transfer> created = transfers.stream()
                 .filter(one -> !present.contains(one.target()))
                 .toList();
         if (!created.isEmpty() && given.to().startsWith(Location.JDBC)) {
             notices.addAll(tables.get().notices(Role.SOURCE_OF_NEW_TABLE, namesOf(created)));
-        }
-        if (!mirrored.isEmpty()) {
-            notices.addAll(tables.get().notices(Role.MIRRORED_SOURCE, namesOf(mirrored)));
-        }
-        // Whoever names a table's key first, or with its table, has chosen it for that table.
-        List<String> fallbacks = given.items("rising").stream().skip(1).toList();
-        List<String> byKey = namesOf(mirrored.stream()
-                .filter(one ->
-                        one.table().key().containsAll(one.rising().stream().toList())
-                                && fallbacks.contains(one.rising().orElseThrow()))
-                .toList());
-        if (!byKey.isEmpty()) {
-            notices.add(
-                    "An update does not raise a primary key, so the mirror gets only the new rows of "
-                            + String.join(", ", byKey)
-                            + ". To copy such a table whole in each run, leave its key out of --rising. If its rows never change, name the key as TABLE.COLUMN.");
         }
         return notices;
     }
@@ -169,7 +156,7 @@ public final class Survey {
             throw new UsageException(
                     "There are " + tables.size() + " tables, and a target for one. Choose it with --tables.", null);
         }
-        spareStages = JobLimits.MAX_STAGES - tables.size() - 1; // one for rejects
+        int spareStages = JobLimits.MAX_STAGES - tables.size() - 1; // one for rejects
         if (spareStages < 0) {
             throw new UsageException(
                     "One copy takes fewer than " + JobLimits.MAX_STAGES + " tables, not " + tables.size()
@@ -177,7 +164,9 @@ public final class Survey {
                     null);
         }
         present = target.isPresent() ? target.get().names() : List.of();
-        beginsMirror = given.has("rising") && !MirrorPosition.of(given).exists();
+        if (given.mirrors()) {
+            mirror = Optional.of(new Mirror(given, hasRejects, spareStages));
+        }
         Map<String, String> sources = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         Optional<OpenValues> values =
                 target.filter(any -> given.to().startsWith(Location.JDBC)).map(source::valuesFor);
@@ -205,9 +194,10 @@ public final class Survey {
         if (!existing.isEmpty() && !given.has("compare")) {
             target.orElseThrow().notices(Role.TARGET, existing).forEach(Warnings::notice);
         }
-        return present.isEmpty()
+        List<Transfer> fitted = present.isEmpty()
                 ? transfers
                 : ForeignKeys.fit(transfers, target.orElseThrow().references());
+        return mirror.isPresent() ? mirror.get().guardingKeptRows(fitted) : fitted;
     }
 
     /** Whether the target has rows or columns that would be lost. A failed copy into Iceberg leaves empty tables. */
@@ -259,22 +249,13 @@ public final class Survey {
 
     private Transfer transfer(Table table, String name) throws Exception {
         Action action;
-        Optional<String> rising = given.items("rising").stream()
-                .flatMap(column -> CopyArguments.column(table, column).stream())
-                .findFirst();
+
         if (given.has("compare")) {
             action = Action.APPEND; // the source is read as for an append, in the types of its target
-        } else if (beginsMirror && !given.has("overwrite") && isTaken(table, name)) {
-            MirrorPosition.of(given).requireNotPending();
-            throw taken(
-                    name,
-                    "No position shows that it is this mirror's. Add --overwrite to make it a copy of the source.");
+        } else if (mirror.isPresent()) {
+            return mirrored(mirror.get(), table, name);
         } else if (given.has("incremental")) {
-            action = !given.has("rising")
-                    ? Action.APPEND_NEW
-                    : rising.isPresent() && !given.source().orElseThrow().hasNulls(table.name(), rising.get())
-                            ? upsertOrReplace(table, name)
-                            : Action.REPLACE;
+            action = Action.APPEND_NEW;
         } else if (given.has("replace-rows")) {
             action = Action.REFILL;
         } else if (given.has("overwrite") || given.has("append")) {
@@ -286,69 +267,22 @@ public final class Survey {
         } else {
             action = Action.CREATE;
         }
-        return new Transfer(table, name, action, rising.filter(any -> action.isIncremental()));
+        return new Transfer(table, name, action);
     }
 
-    /** Replacing a table stands in wherever an upsert cannot work. */
-    private Action upsertOrReplace(Table table, String name) throws Exception {
-        if (table.key().isEmpty()
-                || table.key().stream().map(table.schema()::typeOf).anyMatch(UNFIT_KEYS::contains)
-                || (present.contains(name)
-                        && !hasKeyOf(
-                                table,
-                                target.orElseThrow().describe(List.of(name)).get(0)))) {
-            return Action.REPLACE;
-        } else if (present.contains(name) && outgrowsCopy(table, name)) {
-            Action checked = hasRejects ? Action.REWRITE_WITH_REJECTS : Action.REWRITE;
-            return mayNotDropRows() && reserveStagesForDeletedKeys() ? checked : Action.REPLACE;
-        } else if (!given.has("deletes") && !(beginsMirror && present.contains(name))) {
-            return Action.UPSERT;
+    /** A mirror takes only a table that is its own already, is empty, or is given to it. */
+    private Transfer mirrored(Mirror kept, Table table, String name) throws Exception {
+        boolean isOwn = given.has("overwrite") || kept.position().owns(table.withName(name));
+        if (!isOwn && isTaken(table, name)) {
+            kept.position().requireNotPending();
+            throw taken(
+                    name,
+                    "No position shows that it is this mirror's. Add --overwrite to make it a copy of the source, or leave it out with --exclude.");
         }
-        return reserveStagesForDeletedKeys() ? Action.UPSERT_AND_DELETE : Action.REPLACE;
-    }
-
-    private boolean reserveStagesForDeletedKeys() {
-        spareStages -= STAGES_OF_DELETES;
-        return spareStages >= 0;
-    }
-
-    private boolean mayNotDropRows() {
-        return !given.has("deletes") && !given.has("overwrite");
-    }
-
-    /** Without {@code --deletes}, a copy keeps rows that its source has lost, so it is not replaced if it has such rows. */
-    private boolean outgrowsCopy(Table table, String name) throws Exception {
-        List<String> columns = target.orElseThrow().columnsToRewrite(table.withName(name), given.has("deletes"));
-        if (!columns.isEmpty()
-                && mayNotDropRows()
-                && DeletedKeys.existIn(target.get(), name, given.source().orElseThrow(), table)) {
-            throw new IllegalPlan(
-                    "The source has another type for " + String.join(", ", columns) + ", so all rows of " + name
-                            + " must be replaced. That table has rows that the source has deleted. Add --overwrite to give them up, or mirror into a new table.");
-        }
-        if (!columns.isEmpty()) {
-            Warnings.notice("This run replaces all rows of " + name + ", since the source has another type for "
-                    + String.join(", ", columns) + ".");
-        }
-        return !columns.isEmpty();
-    }
-
-    private boolean hasKeyOf(Table table, Table copy) {
-        if (given.to().startsWith(Location.JDBC)
-                && !copy.key().isEmpty()
-                && !inAnyCase(copy.key()).equals(inAnyCase(table.key()))) {
-            Warnings.give(
-                    "The table " + copy.name() + " has the primary key (" + String.join(", ", copy.key())
-                            + "), and its source (" + String.join(", ", table.key())
-                            + "). So each run replaces its rows, and fails if they do not fit that key. Give it the source's key, or drop it to have it copied anew.");
-            return false;
-        }
-        return inAnyCase(copy.schema().names()).containsAll(table.key());
-    }
-
-    private static Set<String> inAnyCase(List<String> names) {
-        Set<String> all = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        all.addAll(names);
-        return all;
+        Optional<Table> copy = present.contains(name)
+                ? Optional.of(
+                        target.orElseThrow().describe(List.of(name)).get(0).withName(name))
+                : Optional.empty();
+        return kept.transfer(table, name, copy, isOwn && copy.isPresent());
     }
 }

@@ -2,6 +2,7 @@ package io.rondo.cli.copy;
 
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.table.Table;
+import io.rondo.formats.table.Tables;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,11 @@ import java.util.stream.Stream;
  * @param copy has a path for its name if it is in files. Empty if it is missing, or has no file with content.
  */
 record TablePair(Table source, Optional<Table> copy) {
+    /** A copy's {@link Table#declaredTypes} are the names of the spellings of its columns. */
+    Optional<Tables.Spelling> spellingOf(String columnOfCopy) {
+        return copy.map(table -> table.declaredTypes().get(columnOfCopy)).map(Tables.Spelling::valueOf);
+    }
+
     String pack() {
         return Table.encode(Stream.concat(Stream.of(source), copy.stream()).toList());
     }

@@ -320,7 +320,7 @@ final class PlanRecorder implements Plan {
                 ? WholeDatasetSteps.inTurn(Step.AS_FILE, flow, Long.MAX_VALUE)
                 : flow;
         if (sink instanceof RefusingSink && rejects.hasOutput() && isKnownToSubmitter(SCREENS_SINKS)) {
-            written = rejects.screened(flow, sink.name(), () -> binding.judge(output));
+            written = rejects.screened(flow, output, sink.name(), () -> binding.judge(output));
         }
         written.then("write", new Action.Write(output), flow.types(), directory.orElse(null));
     }

@@ -14,6 +14,7 @@ import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Action.Code;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.InputPlan;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.Step;
 import io.rondo.engine.recorded.graph.StepTypes;
@@ -42,6 +43,7 @@ final class RejectSteps {
     private final String path;
     private final String maxRejects;
     private final boolean setsFilesAside;
+    private final List<String> getDifferences;
 
     /** The steps that read rows. */
     private final List<Flow> reads = new ArrayList<>();
@@ -56,6 +58,8 @@ final class RejectSteps {
 
     RejectSteps(PlanRecorder plan, Map<String, String> settings) {
         this.plan = plan;
+        this.getDifferences =
+                List.of(settings.getOrDefault(JobPlan.GET_DIFFERENCES, "").split(",", -1));
         this.setsFilesAside = !FailOn.BAD_FILE.isIn(settings);
         this.path = settings.getOrDefault(SettingKey.REJECTS.key(), "");
         this.maxRejects = settings.getOrDefault(SettingKey.MAX_REJECTS.key(), "");
@@ -123,12 +127,13 @@ final class RejectSteps {
     }
 
     /** The rows without those that a sink refuses. */
-    Flow screened(Flow rows, String sink, Supplier<RefusingSink.Judge> writer) {
+    Flow screened(Flow rows, int output, String sink, Supplier<RefusingSink.Judge> writer) {
         if (rows.types().rawValueClass() == Reject.class) {
             return rows;
         }
         RejectTap tap = new RejectTap(refused.size(), capped(RejectLimit.NONE), false);
-        Flow accepted = rows.mapValues("screen", rows.types(), null, new SinkScreen(sink, writer, tap));
+        boolean seesAll = !getDifferences.contains(Integer.toString(output));
+        Flow accepted = rows.mapValues("screen", rows.types(), null, new SinkScreen(sink, writer, tap, seesAll));
         refused.add(tapped(accepted, tap));
         return accepted;
     }

@@ -135,7 +135,7 @@ public final class Evolution {
         if (!possible) {
             throw new IllegalPlan(
                     otherwise
-                            + " Overwrite the table once with all rows of its source. For bin/copy, give --overwrite in place of --incremental, --rising and --deletes.");
+                            + " Overwrite the table once with all rows of its source. For bin/copy, give --overwrite in place of --incremental and the options of a mirror.");
         }
     }
 

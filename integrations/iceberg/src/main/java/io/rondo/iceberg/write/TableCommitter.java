@@ -140,10 +140,7 @@ public final class TableCommitter implements ReplacingCommitter, ClaimingCommitt
                 sinks.stream().filter(sink -> sink.creation().isPresent()).findFirst();
         step(creator.orElse(first), () -> {
             Table table = withColumns(creator.isPresent() ? creator.get().findOrCreate(catalog) : load());
-            if (AddedColumns.of(table).filter(added -> !added.job().equals(job)).isPresent()) {
-                removeProperties(AddedColumns.PROPERTY::equals);
-                table = load();
-            }
+
             reserve(table, claim);
             return "";
         });
@@ -156,7 +153,7 @@ public final class TableCommitter implements ReplacingCommitter, ClaimingCommitt
         }
         sinks.forEach(sink -> sink.fit(sink.grown(table)));
         for (TableTarget sink : sinks) {
-            untilNotOvertaken(() -> AddedColumns.add(load(), sink, job));
+            untilNotOvertaken(() -> sink.addColumns(load()));
         }
         return load();
     }
@@ -414,9 +411,7 @@ public final class TableCommitter implements ReplacingCommitter, ClaimingCommitt
         step(first, () -> {
             Optional<Table> table = first.find(catalog); // without it, the place of the files is not known
             if (table.isPresent()) {
-                if (published.isEmpty()) {
-                    takeBackColumns(table.get());
-                }
+
                 clean(table.get(), prepared);
             }
             return "";
@@ -427,27 +422,12 @@ public final class TableCommitter implements ReplacingCommitter, ClaimingCommitt
     void abandon() throws Exception {
         step(first, () -> {
             Table table = load();
-            if (!isPublished(table)) {
-                takeBackColumns(table);
-            }
+
             JobFiles files = release(table);
             files.deleteAndCheck(Orphans.among(files.names(), job, load()));
             files.removeIfEmpty();
             return "";
         });
-    }
-
-    private void takeBackColumns(Table table) throws Exception {
-        if (addedTo(table).isPresent()) {
-            untilNotOvertaken(() -> {
-                Table now = load();
-                addedTo(now).ifPresent(added -> added.takeBack(now));
-            });
-        }
-    }
-
-    private Optional<AddedColumns> addedTo(Table table) {
-        return AddedColumns.of(table).filter(added -> added.job().equals(job));
     }
 
     /** Removes the reservation and the properties, after which no call can publish. */
@@ -464,7 +444,7 @@ public final class TableCommitter implements ReplacingCommitter, ClaimingCommitt
             manifests.removeProbes();
         }
         removeProperties(key -> key.startsWith(JOB + "." + job + ".")
-                || (key.equals(AddedColumns.PROPERTY) && addedTo(table).isPresent()));
+                || key.equals("rondo.added-columns")); // which a dead run of 0.7.0 may have set
         files.abortUploads(location -> true);
         return files;
     }

@@ -161,7 +161,7 @@ public record TableTarget(
     }
 
     /** Those of the columns that partition, sort or identify rows. */
-    static Set<Integer> neededIds(Table table) {
+    private static Set<Integer> neededIds(Table table) {
         Set<Integer> needed = new HashSet<>(table.schema().identifierFieldIds());
         table.specs().values().forEach(spec -> spec.fields().forEach(field -> needed.add(field.sourceId())));
         table.sortOrder().fields().forEach(field -> needed.add(field.sourceId()));

@@ -45,12 +45,6 @@ final class MariaDbCatalog extends Catalog {
                     COLUMNS + "column_name = 'my_row_id' AND extra LIKE '%auto_increment%INVISIBLE%'",
                     "A primary key that the server has added is not copied, so a mirror replaces its table in each run: %s. To copy it, make the column visible."),
             new Check(
-                    Role.MIRRORED_SOURCE,
-                    "SELECT table_name, constraint_name FROM information_schema.referential_constraints"
-                            + " WHERE constraint_schema = coalesce(?, database())"
-                            + " AND (delete_rule LIKE 'SET %' OR update_rule NOT IN ('NO ACTION', 'RESTRICT'))",
-                    CatalogNotices.FOREIGN_KEYS),
-            new Check(
                     Role.TARGET,
                     "SELECT event_object_table, trigger_name FROM information_schema.triggers"
                             + " WHERE event_object_schema = coalesce(?, database())",

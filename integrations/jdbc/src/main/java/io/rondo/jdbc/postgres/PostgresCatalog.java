@@ -63,12 +63,6 @@ final class PostgresCatalog extends Catalog {
                             + "attnum > 0 AND NOT attisdropped AND CAST('oid' AS regtype) IN (t.oid, typbasetype)",
                     "The copy has only the numbers of large objects, and not their contents: %s. That does not apply to a column for which --type 'COLUMN=byte[]' fetches the contents."),
             new Check(
-                    Role.MIRRORED_SOURCE,
-                    "SELECT relname, conname FROM pg_constraint JOIN pg_class c ON c.oid = conrelid"
-                            + IN_SCHEMA
-                            + "contype = 'f' AND (confdeltype IN ('n', 'd') OR confupdtype IN ('c', 'n', 'd'))",
-                    CatalogNotices.FOREIGN_KEYS),
-            new Check(
                     Role.TARGET,
                     "SELECT relname, tgname FROM pg_trigger JOIN pg_class c ON c.oid = tgrelid" + IN_SCHEMA
                             + "NOT tgisinternal AND tgenabled IN ('O', 'A')",

@@ -25,10 +25,6 @@ public final class CatalogNotices {
     public static final String TRIGGERS =
             "Triggers fire for the copied rows, and may change them or other tables: %s. Disable them during the copy to get the source's values.";
 
-    public static final String FOREIGN_KEYS =
-            "A foreign key may change rows without raising their rising column, and the mirror then keeps the old values: %s."
-                    + " To copy such a table whole in each run, name the rising columns of the other tables as TABLE.COLUMN.";
-
     private CatalogNotices() {}
 
     /** One notice for each kind of finding in these tables. */

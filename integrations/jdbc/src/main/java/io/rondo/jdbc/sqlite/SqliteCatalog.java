@@ -33,11 +33,6 @@ final class SqliteCatalog extends Catalog {
 
     private static final List<Check> CHECKS = List.of(
             new Check(
-                    Role.MIRRORED_SOURCE,
-                    "SELECT t.name, k.[from] FROM pragma_table_list t, pragma_foreign_key_list(t.name) k"
-                            + " WHERE ? IS NULL AND (on_delete LIKE 'SET %' OR on_update NOT IN ('NO ACTION', 'RESTRICT'))",
-                    CatalogNotices.FOREIGN_KEYS),
-            new Check(
                     Role.TARGET,
                     "SELECT tbl_name, name FROM sqlite_master WHERE ? IS NULL AND type = 'trigger'",
                     CatalogNotices.TRIGGERS),

@@ -177,10 +177,14 @@ public final class Load {
                     allRows() + " AND " + change.version() + " IS NULL",
                     "A row for %s has no version: %s. Filter such rows out, or give them one.");
         }
+        // A copy deletes the key "bob" and writes "Bob", which the database may take for the same.
+        int mayBeWritten = staging.mode().copies() ? 1 : 0;
         refuseAny(
                 change.key(),
                 source + " GROUP BY " + String.join(", ", change.key()) + " HAVING count(*) > 1"
-                        + (change.deletesMarked() ? " AND count(CASE WHEN " + UNMARKED + " THEN 1 END) > 0" : ""),
+                        + (change.deletesMarked()
+                                ? " AND count(CASE WHEN " + UNMARKED + " THEN 1 END) > " + mayBeWritten
+                                : ""),
                 "Several rows for %s have the same key" + (change.version().isEmpty() ? "" : " and version")
                         + ", as the database compares it: %s."
                         + " Group the rows by their key, so that one is left of each.");

@@ -15,6 +15,8 @@ public enum Finding {
     EMITTED_ELSEWHERE,
     /** All rows of an input, or all for a table, are rejects. */
     INPUT_ALL_BAD,
+    /** A mirror that keeps deleted rows has to replace a table that has some. */
+    KEPT_ROWS_LOST,
     /** A result depends on state of which several tasks would each have a part. */
     STATE_ACROSS_TASKS,
     /** A step needs to know its records' files, which it would lose on their way into one task. */

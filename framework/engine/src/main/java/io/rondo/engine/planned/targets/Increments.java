@@ -74,6 +74,8 @@ final class Increments {
 
     private final List<String> waiting = new ArrayList<>();
 
+    private final Optional<MirrorNotes> mirror;
+
     /** Null without an incremental input. */
     private final Routes routes;
 
@@ -110,6 +112,8 @@ final class Increments {
                 : new Routes(plan, positions.keySet(), job.request().mode());
         positions.forEach((input, path) -> inputs.computeIfAbsent(paths.outputUri(path), uri -> new ArrayList<>())
                 .add(input));
+        this.mirror = MirrorNotes.in(settings);
+        mirror.ifPresent(notes -> inputs.putIfAbsent(paths.outputUri(notes.path()), List.of()));
     }
 
     /** The URIs of the positions. */
@@ -134,14 +138,12 @@ final class Increments {
             if (purpose != Purpose.EXPLAIN) {
                 directory.requireFree();
             }
-            if (numbers.isEmpty()) {
+            if (numbers.isEmpty() && mirror.isEmpty()) {
                 return;
             }
             boolean reserved = purpose == Purpose.EXPLAIN && directory.isReserved();
             Position last = directory.read();
-            if (settings.containsKey(JobPlan.BEGINS_MIRROR) && directory.exists()) {
-                throw directory.moved();
-            }
+            mirror.ifPresent(notes -> notes.requireSurveyed(last, directory));
             requireOwners(last, numbers, directory);
             Move move = new Move(uri, last.id(), Position.begin(), new ArrayList<>());
             if (purpose == Purpose.RUN) {
@@ -152,6 +154,7 @@ final class Increments {
                     .collect(Collectors.groupingBy(this::owner, LinkedHashMap::new, Collectors.toList()));
             byOwner.forEach((owner, same) -> readings.add(new Reading(owner, same, last, move, purpose, reserved)));
             moves.add(move);
+            mirror.ifPresent(notes -> notes.addTo(move.next(), last, plan));
         });
         readings.forEach(Reading::findStart);
         if (purpose == Purpose.RUN
@@ -205,7 +208,7 @@ final class Increments {
         Optional<String> gone = last.owners().stream()
                 .filter(owner -> !owners.contains(owner) && last.hasRead(owner))
                 .findFirst();
-        if (!last.exists() || (added.isEmpty() && gone.isEmpty())) {
+        if (!last.exists() || mirror.isPresent() || (added.isEmpty() && gone.isEmpty())) {
             return;
         }
         boolean sameJob = last.owners().stream().anyMatch(owners::contains)
@@ -303,7 +306,10 @@ final class Increments {
             if (!marks) {
                 move.next()
                         .targets()
-                        .compute(target, (same, note) -> (note == null ? state.text() : note) + "\n" + columns);
+                        .compute(
+                                target,
+                                (same, note) ->
+                                        (note == null || note.isEmpty() ? state.text() : note) + "\n" + columns);
             } else if (state.finding() == TrackedSink.Finding.INTACT) { // else the next run would undo the mark
                 move.next().targets().put(target, "");
             }

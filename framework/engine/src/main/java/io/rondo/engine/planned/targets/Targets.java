@@ -109,9 +109,7 @@ public final class Targets {
         }
         List<String> all = new ArrayList<>(directories);
         all.addAll(idLists);
-        if (settings.containsKey(JobPlan.UNUSED_POSITION)) {
-            all.add(paths.outputUri(settings.get(JobPlan.UNUSED_POSITION)));
-        }
+
         return listener.defined(plan, List.copyOf(all));
     }
 

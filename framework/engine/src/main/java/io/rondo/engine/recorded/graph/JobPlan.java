@@ -35,11 +35,8 @@ public record JobPlan(
     /** Begins the keys of what the client has found out for the program, such as the columns of a source. */
     public static final String FOUND_AT_SUBMISSION = "rondo.fixed.";
 
-    /** The setting with the path of a position that other runs of the job use, and whose dead runs this one recovers. */
-    public static final String UNUSED_POSITION = "rondo.unused-position";
-
-    /** The setting of a job that suits only a mirror's first run, and so is refused if its position exists. */
-    public static final String BEGINS_MIRROR = "rondo.begins-mirror";
+    /** The setting with the numbers of the outputs that get only the rows that they lack, and so the same bad rows in each run. */
+    public static final String GET_DIFFERENCES = "rondo.get-differences";
 
     /** The setting of a job that is refused if it could append the rows of a recovered run again. */
     public static final String APPENDS_ONCE = "rondo.appends-once";

@@ -7,13 +7,20 @@ import java.util.function.Supplier;
 
 /** Stands right before a {@link RefusingSink}, and rejects the rows that its writer would refuse. */
 public final class SinkScreen implements Mapper<Object, Object, Object, Object> {
+    /** Stands for the good rows that a sink has already, beside which its rejects are no share worth judging. */
+    private static final long UNSEEN_ROWS = 1L << 40;
+
     private final String sink;
     private final Supplier<RefusingSink.Judge> writer;
     private final RejectTap tap;
     private long records;
 
-    /** @param writer gives null in a sample, which writes nothing */
-    public SinkScreen(String sink, Supplier<RefusingSink.Judge> writer, RejectTap tap) {
+    /**
+     * @param writer gives null in a sample, which writes nothing
+     * @param seesAll false if the sink gets only the rows that it lacks
+     */
+    public SinkScreen(String sink, Supplier<RefusingSink.Judge> writer, RejectTap tap, boolean seesAll) {
+        this.records = seesAll ? 0 : UNSEEN_ROWS;
         this.sink = sink;
         this.writer = writer;
         this.tap = tap;

@@ -142,14 +142,28 @@ public interface Tables {
         return sinks.stream().map(sink -> new Changes(List.of(), List.of())).toList();
     }
 
+    /** How a column changes the text that it is given. */
+    @Internal
+    enum Spelling {
+        /** It adds or removes trailing spaces. */
+        PADDED,
+        /** It rewrites a document's spaces and the order of its members. */
+        JSON
+    }
+
+    /** The columns of a table that do not keep text as it is. */
+    @Internal
+    default Map<String, Spelling> spellings(String table) throws Exception {
+        return Map.of();
+    }
+
     /** What a table is to a copy. */
     @Internal
     enum Role {
         SOURCE,
         /** A source whose copy is created in a database. */
         SOURCE_OF_NEW_TABLE,
-        /** A source of which only the rows with a new value in the rising column are read. */
-        MIRRORED_SOURCE,
+
         TARGET
     }
 
