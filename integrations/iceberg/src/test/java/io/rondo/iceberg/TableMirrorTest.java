@@ -145,10 +145,20 @@ class TableMirrorTest {
     record Nested(int id, String amount, List<Narrow> parts) {}
 
     @Test
-    void aFailedJobTakesItsColumnsBack() throws Exception {
+    void aFailedJobLeavesTheColumnsThatAnotherEngineMayBeWriting() throws Exception {
+        new Job<>(table.upsert(Wide.class, "id").mirroring(), List.of(new Wide(1, 11, "a")))
+                .take(Job.RESERVE, Job.PUBLISH)
+                .abort();
+        assertEquals(List.of("id", "amount", "old", "added"), columns());
+        lake.assertTidy("t", "afterwards");
+    }
+
+    @Test
+    void theNextRunDropsTheColumnsThatAFailedJobHasLeft() throws Exception {
         new Job<>(table.overwrite(Nested.class).mirroring(), List.of(new Nested(1, "ten", List.of())))
                 .take(Job.RESERVE, Job.PUBLISH)
                 .abort();
+        upsert(2);
         assertEquals(List.of("id", "amount", "old"), columns());
         lake.assertTidy("t", "afterwards");
     }

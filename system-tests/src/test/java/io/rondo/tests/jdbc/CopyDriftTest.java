@@ -148,15 +148,18 @@ class CopyDriftTest extends ReadDatabases {
         sql(
                 Kind.POSTGRES,
                 "CREATE TABLE dues (id int PRIMARY KEY, v int, fee numeric(12,2)); INSERT INTO dues VALUES (1, 1, 1)");
-        String mirror = databases.url(Kind.POSTGRES) + " " + LAKE + " --tables dues --incremental @position --rising v";
+        String mirror =
+                databases.url(Kind.POSTGRES) + " " + LAKE + " --tables dues --incremental @position --keep-deleted";
         copy(0, mirror);
         sql(
                 Kind.POSTGRES,
                 "DELETE FROM dues; ALTER TABLE dues ALTER fee TYPE numeric(14,4); INSERT INTO dues VALUES (2, 2, 2)");
-        assertTrue(copy(2, mirror).at("/failure/message").asText().contains("rows that the source has deleted"));
+        assertEquals("kept-rows-lost", copy(1, mirror).at("/failure/code").asText());
         assertEquals(
                 "replace",
-                copy(0, mirror + " --overwrite").at("/tables/0/action").asText());
+                copy(0, mirror + " --accept kept-rows-lost")
+                        .at("/tables/0/action")
+                        .asText());
     }
 
     @Test
@@ -180,21 +183,22 @@ class CopyDriftTest extends ReadDatabases {
                 Kind.POSTGRES,
                 "CREATE TABLE fees (id int PRIMARY KEY, v int, fee numeric(12,2)); INSERT INTO fees SELECT n, n, 0.25 FROM "
                         + numbers(Kind.POSTGRES, 20));
-        String mirror = databases.url(Kind.POSTGRES) + " " + LAKE + " --tables fees --incremental @position --rising v";
-        copy(0, mirror);
+        String mirror = databases.url(Kind.POSTGRES) + " " + LAKE + " --tables fees --incremental @position";
+        String keeping = mirror + " --keep-deleted";
+        copy(0, keeping);
         sql(Kind.POSTGRES, "ALTER TABLE fees ALTER fee TYPE numeric(14,4); INSERT INTO fees VALUES (21, 21, 0.1234)");
-        copy(0, mirror + " --fail-on-warning");
+        copy(0, keeping + " --fail-on-warning");
         assertSaid("replaces all rows of fees, since the source has another type for fee.");
-        assertEquals("upsert", copy(0, mirror).at("/tables/0/action").asText());
+        assertEquals("upsert", copy(0, keeping).at("/tables/0/action").asText());
 
         sql(Kind.POSTGRES, "UPDATE fees SET fee = 1 WHERE id BETWEEN 8 AND 19; ALTER TABLE fees ALTER id TYPE bigint");
         String position = Files.readString(directory.resolve("position/_position"));
         assertEquals(
                 List.of("0 []", "0 []", "12 [8,9,10,11,12]"),
-                differences(copy(1, mirror + " --compare").at("/tables/0")));
+                differences(copy(1, keeping + " --compare").at("/tables/0")));
         assertEquals(position, Files.readString(directory.resolve("position/_position")));
         assertEquals(
-                "upsert", copy(0, mirror + " --dry-run").at("/tables/0/action").asText());
+                "upsert", copy(0, keeping + " --dry-run").at("/tables/0/action").asText());
         assertEquals(
                 "replace", copy(0, mirror + " --deletes").at("/tables/0/action").asText());
         copy(0, mirror + " --compare");

@@ -366,20 +366,6 @@ class CopyIntoTargetTest extends CopyCommands {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aMirrorNamesTheChangesThatItCannotSee(Kind kind) throws Exception {
-        sql(kind, """
-                CREATE TABLE m_kinds (id int PRIMARY KEY);
-                CREATE TABLE m_goods (id int PRIMARY KEY, kind int, v int, FOREIGN KEY (kind) REFERENCES m_kinds (id) ON DELETE SET NULL)""");
-        String mirror = databases.url(kind) + " jdbc:sqlite:@copy.db --tables m_* --incremental @position --dry-run";
-        copy(0, mirror + " --rising v,id");
-        assertSaid(" of m_goods. To copy such a table whole");
-        assertSaid("only the new rows of m_kinds.");
-        copy(0, mirror + " --rising m_kinds.id");
-        assertEquals(List.of(), said);
-    }
-
     @Test
     void aPaddedNumberIsStillAppended() throws Exception {
         sql(Kind.POSTGRES, "CREATE TABLE agents (id int)");

@@ -156,10 +156,10 @@ class CopyTest extends ReadDatabases {
         String command = "jdbc:sqlite:@a.db " + databases.url(kind) + (kind == Kind.SQLITE ? "?foreign_keys=true" : "");
         copy(0, command);
         assertRefused("those of house", command + " --tables town --overwrite");
+        sqlite("a.db", "DROP TABLE town; CREATE TABLE town (id bigint); INSERT INTO town VALUES (1)");
         assertEquals(
                 List.of("replace", "replace"),
-                copy(0, command + " --incremental @position --rising house.id --overwrite")
-                        .findValuesAsText("action"));
+                copy(0, command + " --incremental @position --overwrite").findValuesAsText("action"));
         assertEquals(List.of("2"), databases.client(kind, "SELECT id FROM house;"));
     }
 

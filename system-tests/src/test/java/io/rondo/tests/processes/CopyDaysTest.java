@@ -279,7 +279,7 @@ class CopyDaysTest {
         Path source = directory.resolve("a.db");
         Path mirror = directory.resolve("b.db");
         copy = "jdbc:sqlite:" + source + " jdbc:sqlite:" + mirror;
-        String keeping = daily().replace(" --deletes", "");
+        String keeping = daily().replace(" --deletes", " --keep-deleted");
         Clients.sqlite(source, "CREATE TABLE t (id int PRIMARY KEY, changed bigint); INSERT INTO t VALUES (1, 1);");
         assertTrue(kill(point, "copy " + keeping));
         if (Files.exists(directory.resolve("position"))) { // the table and the position are published side by side

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A mirror keeps the rows that its source deletes, also if the source or the mirror changes after a run's survey. */
+/** A mirror with {@code --keep-deleted} keeps its rows, also if the source or the mirror changes after a run's survey. */
 @Tag("full")
 @Tag("own-jvm")
 class CopyOverlapTest {
@@ -101,9 +101,9 @@ class CopyOverlapTest {
         release();
 
         assertEquals(1, rewrite.get());
-        assertEquals(2, start(options).waitFor());
+        assertEquals(1, start(options).waitFor());
         assertEquals(List.of("0", "1", "2"), idsInLake());
-        assertEquals(0, start(options + " --overwrite").waitFor());
+        assertEquals(0, start(options + " --accept kept-rows-lost").waitFor());
         assertEquals(List.of("0", "2"), idsInLake());
     }
 
@@ -146,7 +146,7 @@ class CopyOverlapTest {
     }
 
     private String[] copy(String options) {
-        return "jdbc:sqlite:%s %s --rising changed --incremental %s %s"
+        return "jdbc:sqlite:%s %s --keep-deleted --incremental %s %s"
                 .formatted(source, target, directory.resolve("position"), options)
                 .split(" ");
     }

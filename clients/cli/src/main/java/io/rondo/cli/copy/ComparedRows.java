@@ -34,7 +34,11 @@ final class ComparedRows {
      * @param meaning what is done to a value first
      * @param type the one in which the sides are compared
      */
-    private record Column(int position, UnaryOperator<Object> meaning, ColumnType type) {
+    private record Column(int position, UnaryOperator<Object> meaning, ColumnType type, Class<?> common) {
+        Column(int position, UnaryOperator<Object> meaning, ColumnType type) {
+            this(position, meaning, type, type instanceof ScalarType scalar ? scalar.javaClass() : Object.class);
+        }
+
         Object in(Row row) {
             Object value = row.get(position);
             return value == null ? null : meaning.apply(value);
@@ -81,8 +85,13 @@ final class ComparedRows {
                 .collect(Collectors.joining(", "));
     }
 
+    /** A whole number stands for itself, so that rows which come in the order of their keys are sorted already. */
     long digestOfKey(Row row) {
-        return digest(row, key);
+        return key.size() == 1
+                        && key.get(0).in(row) instanceof Number number
+                        && (number instanceof Long || number instanceof Integer)
+                ? number.longValue()
+                : digest(row, key);
     }
 
     long digest(Row row) {
@@ -93,14 +102,13 @@ final class ComparedRows {
         long digest = 0;
         for (int i = 0; i < chosen.size(); i++) {
             Column column = chosen.get(i);
-            digest = plus(digest, column.in(row), column.type());
+            digest = plus(digest, column.in(row), column.type(), column.common());
         }
         return digest;
     }
 
     /** The usual types are not spelt, since a mirror digests all rows in each run. */
-    private long plus(long digest, Object stored, ColumnType type) {
-        Class<?> common = type instanceof ScalarType scalar ? scalar.javaClass() : Object.class;
+    private long plus(long digest, Object stored, ColumnType type, Class<?> common) {
         Object value = stored == null || stored.getClass() == common ? stored : values.converted(stored, type);
         if (value == null) {
             return mixed(mixed(digest, NULL), NULL);

@@ -163,12 +163,15 @@ final class Mirror {
     }
 
     /** With {@code --keep-deleted}, has the job check each table that it replaces, for whatever reason, for rows to keep. */
-    List<Transfer> guardingKeptRows(List<Transfer> transfers) {
-        return transfers.stream()
-                .map(one -> given.keepsDeleted() && one.action().replaces() && filled.containsKey(one.target())
-                        ? guarded(one.table(), filled.get(one.target()))
-                        : one)
-                .toList();
+    List<Transfer> guardingKeptRows(List<Transfer> transfers) throws Exception {
+        List<Transfer> all = new ArrayList<>();
+        for (Transfer one : transfers) {
+            Table copy = filled.get(one.target());
+            boolean mayLoseRows =
+                    given.keepsDeleted() && one.action().replaces() && copy != null && Survey.hasRows(target, copy);
+            all.add(mayLoseRows ? guarded(one.table(), copy) : one);
+        }
+        return all;
     }
 
     /** Rows are told by the source's key or, if either table lacks that, by all the columns that both have. */

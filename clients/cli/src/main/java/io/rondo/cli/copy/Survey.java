@@ -206,8 +206,11 @@ public final class Survey {
             return false;
         }
         Table copy = target.orElseThrow().describe(List.of(name)).get(0);
-        return !table.schema().names().containsAll(copy.schema().names())
-                || target.get().read(copy).splits(ONE_SPLIT).stream().anyMatch(split -> split.length() > 0);
+        return !table.schema().names().containsAll(copy.schema().names()) || hasRows(target.get(), copy);
+    }
+
+    static boolean hasRows(Tables tables, Table table) throws Exception {
+        return tables.read(table).splits(ONE_SPLIT).stream().anyMatch(split -> split.length() > 0);
     }
 
     private RondoException taken(String name, String advice) {
