@@ -71,7 +71,7 @@ class DeniedRequestsTest {
     void aMirrorKeepsDeletedRowsWhetherOrNotItCanListItsPosition() throws Exception {
         Path source = directory.resolve("a.db");
         Path mirror = directory.resolve("b.db");
-        String copy = "copy jdbc:sqlite:%s jdbc:sqlite:%s --rising changed --incremental %s/position"
+        String copy = "copy jdbc:sqlite:%s jdbc:sqlite:%s --keep-deleted --incremental %s/position"
                 .formatted(source, mirror, root);
         Clients.sqlite(source, "CREATE TABLE t (id int PRIMARY KEY, changed bigint); INSERT INTO t VALUES (1, 1);");
         Commands.run(0, copy);

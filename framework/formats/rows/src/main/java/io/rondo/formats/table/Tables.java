@@ -40,7 +40,8 @@ public interface Tables {
     /**
      * Replaces the table's columns, and the rows with the written keys.
      *
-     * @param mark a column of booleans that is not written, and is true in rows that delete their key
+     * @param mark a column of booleans that is not written, and is true in rows that delete their key. A database
+     *     deletes before it writes, so there a key may come both marked and unmarked.
      */
     Sink<Object, Row> upsert(Table table, Optional<String> mark);
 
