@@ -60,6 +60,11 @@ public final class Copy implements Program {
         };
     }
 
+    static String loss(String copy, String fact) {
+        return "This run must replace the table " + copy + ", which " + fact
+                + ". Such rows would be lost, despite --keep-deleted. Rename that table to save them, or leave it out with --exclude.";
+    }
+
     private record Steps(Plan plan, CopyArguments given, Optional<Tables> source, Optional<Tables> target) {
         void add(Transfer transfer, String number) {
             Dataset<Long, Row> read = plan.read(origin(transfer));
@@ -154,7 +159,7 @@ public final class Copy implements Program {
             String copy = transfer.target();
             List<String> key = keysOf(transfer).schema().names();
             Dataset<Row, Row> none = deletedKeys.filter(deleted -> {
-                Warnings.refuse(Finding.KEPT_ROWS_LOST, Mirror.loss(copy, "has rows that its source lacks"));
+                Warnings.refuse(Finding.KEPT_ROWS_LOST, loss(copy, "has rows that its source lacks"));
                 return false;
             });
             return rows.keyBy(key).union(Rows.of(none).conform(rows.schema()).keyBy(key));

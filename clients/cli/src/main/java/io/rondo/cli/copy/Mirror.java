@@ -179,17 +179,12 @@ final class Mirror {
         Set<String> shared = new TablePair(table, Optional.of(copy)).columns().keySet();
         if (shared.isEmpty() || !reserves(STAGES_OF_DELETES)) {
             Warnings.refuse(
-                    Finding.KEPT_ROWS_LOST, loss(copy.name(), "cannot be checked for rows that its source lacks"));
+                    Finding.KEPT_ROWS_LOST, Copy.loss(copy.name(), "cannot be checked for rows that its source lacks"));
             return new Transfer(table, copy.name(), Action.REPLACE);
         } else if (!table.key().isEmpty() && shared.containsAll(table.key())) {
             return new Transfer(table, copy.name(), hasRejects ? Action.REWRITE_WITH_REJECTS : Action.REWRITE);
         }
         Table whole = new Table(copy.name(), table.schema().select(List.copyOf(shared)), List.of());
         return new Transfer(table, copy.name(), Action.REWRITE, Optional.empty(), Optional.of(whole));
-    }
-
-    static String loss(String copy, String fact) {
-        return "This run must replace the table " + copy + ", which " + fact
-                + ". Such rows would be lost, despite --keep-deleted. Rename that table to save them, or leave it out with --exclude.";
     }
 }
