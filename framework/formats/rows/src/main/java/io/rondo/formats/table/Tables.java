@@ -40,7 +40,8 @@ public interface Tables {
     /**
      * Replaces the table's columns, and the rows with the written keys.
      *
-     * @param mark a column of booleans that is not written, and is true in rows that delete their key
+     * @param mark a column of booleans that is not written, and is true in rows that delete their key. A database
+     *     deletes before it writes, so there a key may come both marked and unmarked.
      */
     Sink<Object, Row> upsert(Table table, Optional<String> mark);
 
@@ -142,14 +143,28 @@ public interface Tables {
         return sinks.stream().map(sink -> new Changes(List.of(), List.of())).toList();
     }
 
+    /** How a column changes the text that it is given. */
+    @Internal
+    enum Spelling {
+        /** It adds or removes trailing spaces. */
+        PADDED,
+        /** It rewrites a document's spaces and the order of its members. */
+        JSON
+    }
+
+    /** The columns of a table that do not keep text as it is. */
+    @Internal
+    default Map<String, Spelling> spellings(String table) throws Exception {
+        return Map.of();
+    }
+
     /** What a table is to a copy. */
     @Internal
     enum Role {
         SOURCE,
         /** A source whose copy is created in a database. */
         SOURCE_OF_NEW_TABLE,
-        /** A source of which only the rows with a new value in the rising column are read. */
-        MIRRORED_SOURCE,
+
         TARGET
     }
 
