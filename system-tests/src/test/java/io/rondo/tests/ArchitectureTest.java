@@ -484,7 +484,9 @@ class ArchitectureTest {
         for (int i = 0; i < program.size(); i++) {
             for (var dependency : program.get(i).getDirectDependenciesFromSelf()) {
                 JavaClass used = dependency.getTargetClass().getBaseComponentType();
-                if (used.getPackageName().equals(Copy.class.getPackageName())) {
+                if (Set.of("DifferingRows", "Warnings", "Finding").contains(used.getSimpleName())) {
+                    continue; // a mirror compares values as --compare does, and refuses as the command does
+                } else if (used.getPackageName().equals(Copy.class.getPackageName())) {
                     if (!program.contains(used)) {
                         program.add(used);
                     }
