@@ -9,7 +9,7 @@ import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.IdleRuns;
 import io.rondo.engine.executed.connector.Connectors;
-import io.rondo.engine.executed.connector.HeldResources;
+import io.rondo.engine.planned.io.HeldResources;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.planned.job.SharedState;
@@ -141,7 +141,7 @@ final class Connection implements AutoCloseable {
                 plain.splitBytes(),
                 plain.reducers(),
                 plain.user());
-        HeldResources resources = new HeldResources();
+        HeldResources resources = new HeldResources(engine.embedded());
         try {
             Engine.PreparedJob prepared = resources.collect(() -> engine.prepare(request));
             if (temporaryResult) {
@@ -233,8 +233,8 @@ final class Connection implements AutoCloseable {
         }
         for (String job : held.keySet()) {
             if (!engine.embedded()) {
-                Connectors.warn("Nobody holds a snapshot for " + job
-                        + " any more. Its tasks that start from now on read" + " a database's rows as they are then.");
+                Connectors.notice("Nobody holds a snapshot for " + job
+                        + " any more. It fails if it finds that a table of PostgreSQL changes before it is read.");
             }
             release(job);
         }

@@ -115,9 +115,9 @@ public final class Jdbc {
     }
 
     /**
-     * Reads a table in ranges of its key that have equally many rows. In PostgreSQL all tasks read one snapshot while the
-     * submitter stays connected. Otherwise each reads in a transaction of its own, as in Spark, so the rows should not
-     * change while the job runs.
+     * Reads a table in ranges of its key that have equally many rows. All tasks read one moment: in PostgreSQL while the
+     * submitter stays connected, and in MariaDB, MySQL and SQLite if the job runs without a cluster. Otherwise each reads in a
+     * transaction of its own, so the rows should not change while the job runs.
      *
      * <p>If the key is one column of whole numbers without nulls, it gives the records' keys. Otherwise these are only
      * positions: unique, and with gaps.
@@ -144,11 +144,11 @@ public final class Jdbc {
     /**
      * Reads the rows that no committed run has read, by a column whose values rise, such as a generated id or the time of
      * a change. Rows with equal values may come in different runs, and a row that changes while it has the greatest value
-     * comes again with a warning, unless that is an id or a time with a fraction of a second. Rows with a time beyond
+     * comes again for an upsert and stops any other job, unless that is an id or a time with a fraction of a second. Rows with a time beyond
      * the database's clock wait; a time without a zone is taken to be in the database's zone. The position is committed
      * by the same decision as the job's outputs.
      *
-     * <p>A row that appears below the position is never read, and the next run warns of it. In PostgreSQL and MariaDB
+     * <p>A row that appears below the position stops the next run that finds it. In PostgreSQL and MariaDB
      * the submission therefore waits for open transactions that may commit one, and is refused if none of the
      * table's writers ends for 30 seconds, or for the time of {@link #retryFor}.
      *
@@ -157,7 +157,7 @@ public final class Jdbc {
      * @throws IllegalPlan if a component cannot be a column, or a {@link #snapshot} is named
      */
     public <R> Source<Long, R, ?> incrementalRows(String table, String column, Class<R> type, String position) {
-        return newRows(table, column, type, position, Optional.empty());
+        return newRows(table, column, type, position, Optional.empty(), false);
     }
 
     /**
@@ -166,11 +166,11 @@ public final class Jdbc {
      */
     public <R> Source<Long, R, ?> incrementalRows(
             String table, String column, Class<R> type, String position, ZoneId zone) {
-        return newRows(table, column, type, position, Optional.of(zone));
+        return newRows(table, column, type, position, Optional.of(zone), false);
     }
 
-    private <R> Source<Long, R, ?> newRows(
-            String table, String column, Class<R> type, String position, Optional<ZoneId> zone) {
+    <R> Source<Long, R, ?> newRows(
+            String table, String column, Class<R> type, String position, Optional<ZoneId> zone, boolean ofCopy) {
         if (column.isBlank() || SqlWords.items(column).size() != 1 || position.isBlank()) {
             throw new IllegalPlan(
                     "incrementalRows needs one rising column of " + table + ", and a path for its position.");
@@ -183,7 +183,8 @@ public final class Jdbc {
                 new TableSource<>(database, table, RowType.of(type), Optional.of(List.of(column))),
                 column,
                 position,
-                zone);
+                zone,
+                ofCopy);
     }
 
     /**

@@ -167,11 +167,13 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema, Loading
 
     @Override
     public Source<Long, Row, ?> readNew(Table table, Optional<String> rising, String position) {
-        return jdbc.incrementalRows(
+        return jdbc.newRows(
                 sql(table.name()),
                 rising.map(jdbc::quoted).orElse(""),
                 table.schema().rowClass(),
-                position);
+                position,
+                Optional.empty(),
+                true);
     }
 
     @Override

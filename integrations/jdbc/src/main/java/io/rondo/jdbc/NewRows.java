@@ -10,9 +10,9 @@ import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.engine.planned.io.TrackedSource;
 import io.rondo.engine.planned.position.PositionCommands;
-import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.reject.RejectingSource;
 import io.rondo.jdbc.connection.Link;
+import io.rondo.jdbc.connection.Moment;
 import io.rondo.jdbc.connection.Session;
 import io.rondo.jdbc.read.Census;
 import io.rondo.jdbc.read.Clause;
@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -44,8 +45,10 @@ import java.util.stream.IntStream;
  * if they have committed a row below that value, the job's snapshot is taken anew.
  *
  * @param zone that of the column's times, if the program names it
+ * @param ofCopy whether it serves a mirror of {@code rondo copy}, which repairs missed rows in each run that compares, and so is not
+ *     refused for them
  */
-record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneId> zone)
+record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneId> zone, boolean ofCopy)
         implements IncrementalSource<Long, R, Split>, TrackedSource, SinkFinder, RejectingSource {
     /** A position holds the hashes of at most this many rows. */
     private static final int MAX_TIES = 1_000;
@@ -100,6 +103,12 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
     @Override
     public String positionOwner() {
         return column + " in " + name();
+    }
+
+    /** It notes the missed rows that a run has accepted. */
+    @Override
+    public boolean movesWithoutRows() {
+        return true;
     }
 
     @Override
@@ -164,29 +173,34 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
     @Override
     public Callable<Increment<Split>> fixEnd(Optional<String> position, long length, boolean repeatable)
             throws Exception {
-        Increment<Split> nothing = new Increment<>(List.of(), position.orElse(Watermark.NONE));
+        Increment<RowRange> nothing = new Increment<>(List.of(), position.orElse(Watermark.NONE));
         Optional<Watermark> last = watermark(position.filter(text -> !text.equals(Watermark.NONE)));
         JobSnapshots snapshots = all.reading().snapshots(all.database());
         String first = snapshots.forEnds(all.database());
         Optional<End> end = call(session -> settle(session, first, snapshots, last, repeatable));
         if (end.isEmpty() && !repeatable) {
-            return () -> nothing;
+            return () -> new Increment<>(List.of(), nothing.position());
         }
         return () -> {
             String snapshot = snapshots.forTasks(all.database());
-            return call(session -> {
-                Key key = key(session, snapshot);
-                Increment<Split> increment = end.isEmpty()
-                        ? nothing
-                        : cut(key, last, end.get(), length, snapshot).orElse(nothing);
-                List<Split> splits = new ArrayList<>(increment.splits());
-                if (repeatable && !snapshot.equals(first)) {
-                    beyond(key, last, end, splits.size(), snapshot).ifPresent(splits::add);
-                }
-                all.reading()
-                        .checkRewrites(session, !snapshot.isEmpty()); // a function locks its tables only when it runs
-                return new Increment<>(splits, (end.filter(End::settled).isPresent() ? increment : nothing).position());
-            });
+            Optional<Moment> moment = all.moment(snapshots);
+            try (Link link = new Link(all.database()).at(moment)) {
+                return link.call(session -> {
+                    Key key = key(session, snapshot);
+                    Increment<RowRange> increment = end.isEmpty()
+                            ? nothing
+                            : cut(key, last, end.get(), length, snapshot).orElse(nothing);
+                    List<RowRange> ranges = new ArrayList<>(increment.splits());
+                    if (repeatable && (moment.isPresent() || !snapshot.equals(first))) {
+                        beyond(key, last, end, ranges.size(), snapshot).ifPresent(ranges::add);
+                    }
+                    // A function locks its tables only when it runs.
+                    all.reading().checkRewrites(session, !snapshot.isEmpty());
+                    return new Increment<>(
+                            TableSource.named(ranges, snapshots, session, snapshot, OptionalLong.of(0)),
+                            (end.filter(End::settled).isPresent() ? increment : nothing).position());
+                });
+            }
         };
     }
 
@@ -238,7 +252,7 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
                 throw new IllegalArgumentException("a T sorts after a space");
             }
             long passed = key.relation().count(key.compared("<=", List.of(bound)));
-            return new Watermark(bound, Optional.empty(), passed, List.of(), Optional.empty(), Versions.NONE);
+            return new Watermark(bound, Optional.empty(), passed, List.of(), Optional.empty(), Versions.NONE, "");
         } catch (SQLException e) {
             if (!String.valueOf(e.getSQLState()).startsWith(BAD_DATA)) {
                 throw e;
@@ -254,8 +268,32 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
                 + Clause.textOf(like) + "'. Correct it with " + setCommand() + ".");
     }
 
-    private String setCommand() {
-        return PositionCommands.of("set", path, positionOwner(), "VALUE");
+    String setCommand() {
+        return setCommand("VALUE");
+    }
+
+    String setCommand(String value) {
+        return PositionCommands.of("set", path, positionOwner(), value);
+    }
+
+    /** It begins with a hash of the position's owner, since a position that a user has moved to another name may lie anywhere. */
+    private String place(Relation relation) throws SQLException {
+        return ownerHash() + all.reading().placeOf(relation);
+    }
+
+    private String ownerHash() {
+        return Integer.toHexString(positionOwner().hashCode()) + ":";
+    }
+
+    private void requireSamePlace(Relation relation, Watermark last) throws SQLException {
+        if (last.place().startsWith(ownerHash()) && !last.place().equals(place(relation))) {
+            Connectors.refuse(
+                    "position-of-other-schema",
+                    "The position " + path + " belongs to " + all.table() + " in " + Clause.textOf(last.place())
+                            + ", and this connection finds it in " + Clause.textOf(place(relation))
+                            + ". Correct the URL, or give that table a position of its own. If the table has only"
+                            + " moved, accept this until a run has read new rows.");
+        }
     }
 
     private Key key(Session session, String snapshot) throws SQLException {
@@ -270,6 +308,17 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
             throws Exception {
         Key key = key(session, snapshot);
         Relation relation = key.relation();
+        if (last.isPresent()) {
+            requireSamePlace(relation, last.get());
+        }
+        if (!ofCopy && all.reading().isStandby(session)) {
+            Connectors.refuse(
+                    "reads-standby",
+                    all.database().url() + " is a standby or replica, which does not show all open transactions of its"
+                            + " primary. The position could pass rows that these commit later. Read " + all.table()
+                            + " from the primary, and hand the position to its URL with "
+                            + PositionCommands.of("move", path, positionOwner(), "NAME") + " if it has one.");
+        }
         DatabaseClock clock = DatabaseClock.of(key, zone);
         Optional<List<String>> greatest = greatest(key, clock, last, !snapshot.isEmpty());
         if (greatest.isEmpty()) {
@@ -332,7 +381,7 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         Clause due = clock.reached();
         Optional<List<String>> greatest = key.greatest(due, 0);
         all.reading().checkRewrites(relation.session(), inSnapshot);
-        all.reading().checkHiddenRows(relation, false);
+        all.reading().checkHiddenRows(relation);
         if (greatest.isEmpty() && relation.has(due)) {
             throw new IllegalPlan("The type of " + column + " cannot be a position. Name a number, a date or a text.");
         }
@@ -367,13 +416,13 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
     }
 
     /** A date or time can be set anew by an update, even if no two rows have the same. */
-    private boolean isId(Key key, List<String> value) throws SQLException {
+    boolean isId(Key key, List<String> value) throws SQLException {
         return !key.columns().get(0).isTime()
                 && !DATE.matcher(value.get(0)).lookingAt()
                 && key.relation().isId(column);
     }
 
-    private void warn(String text) {
+    void warn(String text) {
         Connectors.warn(name() + ": " + text);
     }
 
@@ -385,8 +434,8 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         return last.map(mark -> mark.ahead(key)).orElse(Clause.ALWAYS);
     }
 
-    private Optional<Increment<Split>> cut(Key key, Optional<Watermark> stored, End end, long length, String snapshot)
-            throws SQLException {
+    private Optional<Increment<RowRange>> cut(
+            Key key, Optional<Watermark> stored, End end, long length, String snapshot) throws SQLException {
         List<String> greatest = end.greatest();
         Relation relation = key.relation();
         Clause atGreatest = key.compared("=", greatest);
@@ -399,10 +448,15 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         } else { // an update that sets a fine time anew leaves the position, so a row that stays is not read again
             ties = fine ? Ties.ofPrimaryKey(relation) : watched;
         }
-        Census census = stored.isPresent() ? checkPassed(key, stored.get()) : Census.EMPTY;
-        Optional<Watermark> last = stored.isPresent() ? Optional.of(resumed(key, stored.get(), ties)) : stored;
-        if (last.isPresent()) {
-            warnOfChanges(key, last.get());
+        Census census = Census.EMPTY;
+        Optional<Watermark> last = stored;
+        boolean accepted = false;
+        if (stored.isPresent()) {
+            PassedRows earlier = new PassedRows(this, key, stored.get(), end.repeatable());
+            census = earlier.checkBehind();
+            last = Optional.of(resumed(key, stored.get(), ties, earlier));
+            earlier.checkTies();
+            accepted = earlier.isAccepted();
         }
         Clause ahead = ahead(key, last);
         Clause atLast = last.map(mark -> mark.at(key)).orElse(NEVER);
@@ -426,7 +480,11 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         if (rowsBetween == 0
                 && (heldBack || taken.isEmpty())
                 && ties.unseen(below.and(atLast), seen, 1).isEmpty()) {
-            return Optional.empty();
+            return accepted
+                    ? Optional.of(new Increment<>(
+                            List.of(),
+                            recounted(key, last.get(), census, ties, watched).text()))
+                    : Optional.empty();
         }
 
         Clause rows = heldBack ? below : ahead.and(key.compared("<=", greatest));
@@ -438,7 +496,8 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
                 passed.rows(),
                 ties.identity(),
                 Optional.of(passed),
-                unhashed ? Versions.NONE : Versions.of(watched, atGreatest, MAX_TIES));
+                unhashed ? Versions.NONE : Versions.of(watched, atGreatest, MAX_TIES),
+                place(relation));
         // The next run takes an id's only row for read, so this one must read it even if its hash has changed.
         Clause byHash = seenAtGreatest.isEmpty() && alone
                 ? atGreatest
@@ -452,7 +511,7 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         // The bounds lie strictly between the two values, so only the first and the last range meet them.
         List<Clause> ranges = key.ranges(between, rowsBetween, all.wantedSplits(rowsBetween, length, snapshot));
         long share = Math.max(1, relation.count(rows) / ranges.size());
-        List<Split> splits = new ArrayList<>();
+        List<RowRange> splits = new ArrayList<>();
         for (int i = 0; i < ranges.size(); i++) {
             Optional<Range.Edges> own = i == 0 || i == ranges.size() - 1 ? Optional.of(edges) : Optional.empty();
             splits.add(new RowRange(i, rows.and(ranges.get(i)), share, order, snapshot, own));
@@ -460,34 +519,25 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         return Optional.of(new Increment<>(splits, next.text()));
     }
 
-    private static boolean isFineTime(String value) {
+    /** The same position, which knows the rows at and behind it as they are now. */
+    private Watermark recounted(Key key, Watermark last, Census now, Ties ties, Ties watched) throws SQLException {
+        Census passed = now.extend(key, last.behind(key), watched);
+        return new Watermark(
+                last.value(),
+                last.seen(),
+                passed.rows(),
+                ties.identity(),
+                Optional.of(passed),
+                last.seen().orElse(List.of()).isEmpty() ? Versions.NONE : Versions.of(watched, last.at(key), MAX_TIES),
+                place(key.relation()));
+    }
+
+    static boolean isFineTime(String value) {
         return FINE_TIME.matcher(value).find();
     }
 
-    /**
-     * Reports rows that were read with the position's value and have changed. A coarse value may be the time of both
-     * changes or that of the row's creation, and only the user knows which.
-     */
-    private void warnOfChanges(Key key, Watermark last) throws SQLException {
-        Ties watched =
-                new Ties(key.relation(), last.census().orElse(Census.EMPTY).watched());
-        long changed = last.versions().changed(watched, last.at(key));
-        if (changed == 0) {
-            return;
-        }
-        String rows = "rows that were read have changed while their " + column + " has stayed at the position "
-                + Clause.textOf(last.value());
-        if (isFineTime(last.value())) {
-            warn(rows + " (" + changed + " of them). No run reads them again. To follow updates, read by the time of"
-                    + " the change.");
-        } else {
-            warn(rows + ", and are read again (" + changed + " of them). An output that is appended to gets them twice;"
-                    + " to avoid that, upsert, or read by an id.");
-        }
-    }
-
     /** The position with the hashes that its rows have in this run's columns. */
-    private Watermark resumed(Key key, Watermark last, Ties ties) throws SQLException {
+    private Watermark resumed(Key key, Watermark last, Ties ties, PassedRows earlier) throws SQLException {
         List<Long> seen = last.seen().orElse(List.of());
         if (seen.isEmpty()) {
             return last;
@@ -497,52 +547,19 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         // Without a primary key, the only row with a whole number is taken for the one that was read.
         if (seen.size() == 1 && hasOneRowOfId(key, last.at(key))) {
             if (comparable && !stored.unseen(last.at(key), seen, 1).isEmpty()) {
-                warn("the row whose " + column + " is the position " + Clause.textOf(last.value())
-                        + " has changed. No run reads it again.");
+                earlier.tellOfChanges("rows whose " + column + " is " + earlier.position(), 1, true);
             }
             return last.withSeen(Optional.empty());
         } else if (!comparable) {
-            warn("a column has been dropped or renamed, so the rows whose " + column + " is the position "
-                    + Clause.textOf(last.value()) + " are read again.");
+            earlier.refuseRepeat("a column has been dropped or renamed");
             return last.withSeen(Optional.of(List.of()));
         }
         return stored.equals(ties) ? last : last.withSeen(Optional.of(stored.rehashed(last.at(key), seen, ties)));
     }
 
-    private static boolean hasOneRowOfId(Key key, Clause value) throws SQLException {
+    static boolean hasOneRowOfId(Key key, Clause value) throws SQLException {
         return key.relation().primaryKey().isEmpty()
                 && key.isWhole(value)
                 && key.relation().count(value) == 1;
-    }
-
-    /** Reports rows that have appeared or changed behind the position, and returns the census as it is now. */
-    private Census checkPassed(Key key, Watermark last) throws SQLException {
-        Relation relation = key.relation();
-        Census now = Census.EMPTY;
-        long strangers;
-        boolean vouched = false;
-        if (last.census().isEmpty()) {
-            strangers = relation.count(last.behind(key)) - last.passed();
-        } else {
-            Census then = last.census().get();
-            now = then.repeat(key, last.behind(key));
-            strangers = now.strangers(then);
-            vouched = then.spans().isEmpty() || !now.newest().isEmpty();
-        }
-        if (strangers > 0) {
-            warn("rows have appeared or changed whose " + column + " is "
-                    + (last.seen().isPresent() ? "" : "at or ") + "below the position " + Clause.textOf(last.value())
-                    + " (at least " + strangers
-                    + "). No incremental run reads them. "
-                    + new Advice("Load them with Jdbc.rows, reset", "Reset").inWarning()
-                    + " the position, or go back to a lower value with " + setCommand() + ".");
-        }
-        // Values that have begun again may lie where rows are only counted, and be fewer than before.
-        if (!vouched && !relation.has(key.compared(">=", List.of(last.value())))) {
-            warn("no row's " + column + " reaches the position " + Clause.textOf(last.value())
-                    + " any more. If the values have begun again, reset the position, or go on above a value of your choice with "
-                    + setCommand() + ".");
-        }
-        return now;
     }
 }

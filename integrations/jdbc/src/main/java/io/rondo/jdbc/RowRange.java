@@ -12,6 +12,10 @@ record RowRange(int number, Clause where, long rows, Range.Order order, String s
         return new Range(number, where, rows, order, snapshot, edges);
     }
 
+    RowRange in(String named) {
+        return new RowRange(number, where, rows, order, named, edges);
+    }
+
     @Override
     public long length() {
         return rows * Range.ROW_BYTES;

@@ -5,13 +5,19 @@ import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
+import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.planned.io.HeldResources;
 import io.rondo.engine.planned.io.SinkFinder;
+import io.rondo.engine.planned.io.TrackedSink;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.reject.RejectingSource;
 import io.rondo.formats.row.RowType;
 import io.rondo.jdbc.connection.Database;
 import io.rondo.jdbc.connection.Link;
+import io.rondo.jdbc.connection.Moment;
 import io.rondo.jdbc.connection.Session;
 import io.rondo.jdbc.read.Clause;
+import io.rondo.jdbc.read.JobSnapshots;
 import io.rondo.jdbc.read.Key;
 import io.rondo.jdbc.read.KeyOrigin;
 import io.rondo.jdbc.read.Range;
@@ -22,9 +28,11 @@ import io.rondo.jdbc.read.TableReader;
 import io.rondo.jdbc.read.TableSample;
 import io.rondo.jdbc.sql.SqlWords;
 import java.sql.SQLException;
+import java.sql.SQLRecoverableException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Cuts a table or a query into ranges of its key.
@@ -58,22 +66,85 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
     @Override
     public List<Split> splits(long length) throws Exception {
         requireReachable();
-        awaitMigration();
-        String snapshot = database.snapshot().isPresent()
-                ? database.snapshot().get()
-                : reading().snapshots(database).forTasks(database);
-        try (Link link = new Link(database)) {
+        JobSnapshots snapshots =
+                database.snapshot().isPresent() ? new JobSnapshots() : reading().snapshots(database);
+        awaitMigration(snapshots);
+        String snapshot = database.snapshot().isPresent() ? database.snapshot().get() : snapshots.forTasks(database);
+        try (Link link = new Link(database).at(moment(snapshots))) {
             return link.call(session -> {
                 Relation relation = begin(session, snapshot);
-                List<RowRange> ranges = cut(relation, length, snapshot);
-                boolean empty = ranges.stream().allMatch(range -> range.rows() == 0);
+                TableSample sample = TableSample.of(relation);
+                List<RowRange> ranges = cut(relation, sample, length, snapshot);
                 reading().checkRewrites(session, !snapshot.isEmpty());
-                reading().checkHiddenRows(relation, empty);
-                if (empty) {
-                    reading().requireNoLoad(relation);
+                reading().checkHiddenRows(relation);
+                OptionalLong rows = sample.oneIn() == 1 ? OptionalLong.of(sample.rows()) : OptionalLong.empty();
+                List<Split> splits = named(ranges, snapshots, session, snapshot, rows);
+                if (ranges.stream().allMatch(range -> range.rows() == 0)) {
+                    requireNoLoad(relation);
                 }
-                return List.copyOf(ranges);
+                return splits;
             });
+        }
+    }
+
+    /** The ranges with their snapshot's name, as {@link JobSnapshots#forSplits} gives it. */
+    static List<Split> named(
+            List<RowRange> ranges, JobSnapshots snapshots, Session session, String id, OptionalLong rows)
+            throws SQLException {
+        boolean alone = ranges.size() == 1
+                && HeldResources.plan()
+                        .filter(plan -> plan.inputs().stream()
+                                        .filter(input -> input.source().isPresent())
+                                        .count()
+                                == 1)
+                        .isPresent();
+        String name = snapshots.forSplits(session, id, rows, alone);
+        return ranges.stream().<Split>map(range -> range.in(name)).toList();
+    }
+
+    /** There is none for a table that the job writes, and so may alter, nor for a job that only shows its first rows. */
+    Optional<Moment> moment(JobSnapshots snapshots) throws Exception {
+        Optional<JobPlan> plan = HeldResources.plan();
+        List<TableSink<?>> sinks = plan.stream()
+                .flatMap(job -> job.outputs().stream())
+                .flatMap(output -> TrackedSink.of(output.destination()).stream())
+                .filter(TableSink.class::isInstance)
+                .<TableSink<?>>map(TableSink.class::cast)
+                .toList();
+        if (!HeldResources.reachesTasks()
+                || plan.filter(JobPlan::onlyShows).isPresent()
+                || sinks.stream()
+                        .anyMatch(sink -> sink.database().nameOf(sink.table()).equals(name()))) {
+            return Optional.empty();
+        }
+        List<Database> written =
+                sinks.stream().map(TableSink::database).distinct().toList();
+        boolean takesOnlyConnection = database.limits().connections() == 1
+                && plan.filter(job -> job.inputs().stream()
+                                .flatMap(input -> input.source().stream())
+                                .allMatch(this::isBeside))
+                        .isPresent()
+                && written.stream().noneMatch(other -> other.dialect().equals(database.dialect()));
+        return snapshots.moment(database, table, written, takesOnlyConnection ? 0 : 1);
+    }
+
+    /** Whether another source is a table at the same URL, and so reads the same moment. */
+    private boolean isBeside(Source<?, ?, ?> other) {
+        Source<?, ?, ?> whole = other instanceof NewRows<?> news ? news.all() : other;
+        return whole instanceof TableSource<?> rows && rows.database.url().equals(database.url());
+    }
+
+    /** A moment would go on seeing the table empty, so it cannot wait for the load. */
+    private void requireNoLoad(Relation empty) throws Exception {
+        if (!empty.session().lent()) {
+            reading().requireNoLoad(empty);
+            return;
+        }
+        try (Session own = database.connect()) {
+            reading().begin(own, database, "");
+            reading().requireNoLoad(new Relation(own, table));
+        } catch (SQLRecoverableException e) {
+            throw new ConnectorRefusal(e.getMessage() + " Run the job again when it has.", e);
         }
     }
 
@@ -81,10 +152,17 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
         return Reading.of(database.dialect());
     }
 
-    private void awaitMigration() throws Exception {
-        if (reading().awaitsRewrites()) {
+    /** A snapshot or a moment that is taken during a migration or a reload would be of no use. */
+    private void awaitMigration(JobSnapshots snapshots) throws Exception {
+        if (reading().awaitsRewrites() || snapshots.lacksMoment()) {
             try (Link link = new Link(database)) {
-                link.call(session -> begin(session, ""));
+                link.call(session -> {
+                    Relation relation = begin(session, "");
+                    if (snapshots.lacksMoment() && relation.isNamed() && !relation.has(Clause.ALWAYS)) {
+                        reading().requireNoLoad(relation);
+                    }
+                    return null;
+                });
             }
         }
     }
@@ -103,9 +181,9 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
         return relation;
     }
 
-    private List<RowRange> cut(Relation relation, long length, String snapshot) throws SQLException {
+    private List<RowRange> cut(Relation relation, TableSample sample, long length, String snapshot)
+            throws SQLException {
         List<String> expressions = key.isPresent() ? key.get() : relation.primaryKey();
-        TableSample sample = TableSample.of(relation);
         long rows = sample.rowsOfTable();
         if (expressions.isEmpty()) {
             Range.Order none = new Range.Order(List.of(), false, false);

@@ -15,6 +15,7 @@ import io.rondo.api.Range;
 import io.rondo.api.SaveMode;
 import io.rondo.api.Text;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.client.JobFailed;
 import io.rondo.client.Jobs;
 import io.rondo.client.PortableProgram;
@@ -540,8 +541,12 @@ class BucketCommitTest {
     void exactlyTheFilesOfTheSuccessFileAreRead() throws IOException {
         Commit commit = new Commit("new").take(0, 4);
         server.put(bucket, "x/out/stray.txt", "stray");
-        assertEquals(NEW, read(output));
-        assertEquals(List.of("new"), read("s3://" + bucket + "/*/o?t/*.txt"));
+        assertRefused("files-not-read", () -> read(output));
+        Warnings.Watch accepting = Warnings.watch(Map.of("rondo.accept", "files-not-read"));
+        try (accepting) {
+            assertEquals(NEW, read(output));
+            assertEquals(List.of("new"), read("s3://" + bucket + "/*/o?t/*.txt"));
+        }
         assertEquals(List.of("stray"), read(output + "/stray.txt"));
 
         AtomicInteger listings = new AtomicInteger();
@@ -575,10 +580,7 @@ class BucketCommitTest {
         new Commit("new").take(0, 4);
         server.put(bucket, "x/out/a=\"ü %2F/stray", "stray");
         String partition = output + "/a=\"ü %2F";
-        assertEquals(
-                1,
-                BucketJobs.plan(refusing("/reserved$", "access-denied"), partition)
-                        .size());
+        assertRefused("files-not-read", () -> BucketJobs.plan(refusing("/reserved$", "access-denied"), partition));
         assertRefused("access-denied", () -> BucketJobs.plan(refusing("/_SUCCESS$", "access-denied"), partition));
         assertRefused("bucket-refused", () -> BucketJobs.plan(refusing("/reserved$", "bucket-refused"), partition));
     }

@@ -96,6 +96,17 @@ class IncrementalBucketTest {
                 String refused =
                         Commands.run(2, follow.formatted(root, renamed)).toString();
                 assertTrue(refused.contains("Deleted before any run has read them"), refused);
+                assertTrue(refused.contains("files-not-read"), refused);
+                String accepting = follow.replace("--append", "--append --accept files-not-read");
+                Commands.run(0, accepting.formatted(root, renamed));
+                Commands.run(0, follow.formatted(root, renamed));
+
+                objects.put(bucket, "days/stranger", "friday\n");
+                refused = Commands.run(2, follow.formatted(root, renamed)).toString();
+                assertTrue(refused.contains("files-not-read") && refused.contains("days/stranger"), refused);
+                objects.delete(bucket, "days/_SUCCESS");
+                Commands.run(0, follow.formatted(root, renamed));
+                assertTrue(counts(objects, bucket).contains("friday\t1"));
             }
         }
     }

@@ -3,6 +3,7 @@ package io.rondo.tests.jdbc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.base.log.Warnings;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.jdbc.WriteMode;
 import io.rondo.tests.jdbc.WrittenDatabases.Kind;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Incremental reads and upserts run {@code rondo.runs} times beside {@link BusyClients}. Each change to the orders must
- * reach their mirrors unless a run has warned, and each amount must be in the totals unless a client has taken it out.
+ * reach their mirrors unless a run has found it, and each amount must be in the totals unless a client has taken it out.
  */
 @Tag("full")
 @Isolated("diverts the log")
@@ -57,10 +58,14 @@ class BusyTablesTest {
         }
 
         void follow() throws Exception {
-            List<Order> rows = runs.nextInSnapshot();
+            List<Order> rows;
+            Warnings.Watch accepting = Warnings.watch(Map.of("rondo.accept", "rows-below-position,rows-read-twice"));
+            try (accepting) {
+                rows = runs.nextInSnapshot();
+            }
             // That a row comes again neither is a false alarm nor excuses a loss.
             runs.warnings.stream()
-                    .filter(text -> !text.contains("and are read again"))
+                    .filter(text -> !text.contains("rows-read-twice"))
                     .forEach(warnings::add);
             if (!rows.isEmpty()) {
                 upsert(table, Order.class, WriteMode.upsert("id"), rows);

@@ -7,7 +7,7 @@ import io.rondo.api.io.IncrementalSource;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
 import io.rondo.base.log.ProcessLog;
-import io.rondo.engine.executed.connector.HeldResources;
+import io.rondo.engine.planned.io.HeldResources;
 import io.rondo.jdbc.Jdbc;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.concurrent.Callable;
 
 /** Incremental runs that each commit their position. They divert the process's log, so their tests run alone. */
 final class IncrementalRuns<R extends Record> {
-    /** Those of the last run. */
+    /** Those of the last run, and its notices. */
     final List<String> warnings = new ArrayList<>();
 
     Optional<String> position = Optional.empty();
@@ -68,7 +68,7 @@ final class IncrementalRuns<R extends Record> {
         for (Split split : increment.splits()) {
             rows.addAll(Databases.read(source, split));
         }
-        position = increment.splits().isEmpty() ? position : Optional.of(increment.position());
+        position = increment.splits().isEmpty() && position.isEmpty() ? position : Optional.of(increment.position());
         return rows;
     }
 }

@@ -14,6 +14,7 @@ import io.rondo.api.io.Source;
 import io.rondo.base.log.ProcessLog;
 import io.rondo.client.JobFailed;
 import io.rondo.client.JobResult;
+import io.rondo.client.Jobs;
 import io.rondo.client.Rondo;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.formats.row.Column;
@@ -579,15 +580,19 @@ class MirrorTest extends ReadDatabases {
             sql(Kind.POSTGRES, "INSERT INTO items (id) VALUES (4)");
             awaitReplay(standby);
             Jdbc source = Jdbc.database(standby.url()).retryFor(Duration.ZERO);
-            run(plan -> plan.read(source.incrementalRows("items", "id", Id.class, directory + "/position"))
-                    .write(shop.table("twin", Id.class, WriteMode.upsert("id").mirroring())));
-            assertTold("seems to be a standby");
+            program = plan -> plan.read(source.incrementalRows("items", "id", Id.class, directory + "/position"))
+                    .write(shop.table("twin", Id.class, WriteMode.upsert("id").mirroring()));
+            assertEquals(
+                    "reads-standby",
+                    assertThrows(JobFailed.class, () -> run(program)).code());
+            Jobs accepting = rondo.setting("rondo.accept", "reads-standby");
+            accepting.run(Current.class);
             assertTold("without hot_standby_feedback");
             slow.commit();
             awaitReplay(standby);
-            run(program);
+            accepting.run(Current.class);
             assertCopied("twin", Id.class);
-            assertTrue(run(program).nothingNew());
+            assertTrue(accepting.run(Current.class).nothingNew());
         }
     }
 }

@@ -13,7 +13,7 @@ import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
 import io.rondo.client.Rondo;
-import io.rondo.engine.executed.connector.HeldResources;
+import io.rondo.engine.planned.io.HeldResources;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.testing.database.Clients;
 import io.rondo.testing.postgres.Postgres;

@@ -1,17 +1,26 @@
 package io.rondo.tests.jdbc;
 
 import static io.rondo.tests.jdbc.Databases.read;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
-import io.rondo.engine.executed.connector.HeldResources;
+import io.rondo.base.error.Finding;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
+import io.rondo.engine.planned.io.HeldResources;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.tests.jdbc.Databases.Kind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -68,6 +77,24 @@ abstract class ReadDatabases {
 
     static void assertSays(String part, Throwable failure) {
         assertTrue(failure.getMessage().contains(part), failure.getMessage());
+    }
+
+    /** Asserts that the reading is refused, and returns what it gives once that is accepted. */
+    static <T> T refusedAndAccepted(Finding finding, String part, Callable<T> reading) throws Exception {
+        assertRefused(finding, part, reading);
+        try (Warnings.Watch accepting = Warnings.watch(Map.of("rondo.accept", finding.code()))) {
+            T result = reading.call();
+            assertEquals(Set.of(finding), accepting.met());
+            return result;
+        }
+    }
+
+    static void assertRefused(Finding finding, String part, Callable<?> reading) {
+        Throwable thrown = assertThrows(Throwable.class, reading::call);
+        RondoException refusal = assertInstanceOf(
+                RondoException.class, thrown instanceof AssertionError ? thrown.getCause() : thrown, thrown::toString);
+        assertEquals(finding.code(), refusal.code());
+        assertSays(part, refusal);
     }
 
     /** A source that was cut as a submitter does it. */

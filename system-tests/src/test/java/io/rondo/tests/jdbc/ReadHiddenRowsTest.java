@@ -6,9 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.base.error.Finding;
 import io.rondo.base.log.Warnings;
-import io.rondo.engine.executed.connector.HeldResources;
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.planned.io.HeldResources;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.testing.Conditions;
 import io.rondo.testing.database.Clients;
@@ -143,7 +144,8 @@ class ReadHiddenRowsTest extends ReadDatabases {
         try (HeldResources held = new HeldResources()) {
             planned = plan(relation, held);
         }
-        assertEquals(upTo(ROWS), during(RELOAD, planned::rows));
+        assertEquals(
+                upTo(ROWS), during(RELOAD, () -> refusedAndAccepted(Finding.SOURCE_CHANGED, "changed", planned::rows)));
     }
 
     @ParameterizedTest
@@ -202,25 +204,34 @@ class ReadHiddenRowsTest extends ReadDatabases {
     }
 
     @Test
-    void changesThatShowInTheSnapshotAreReported() throws Exception {
+    void changesThatShowInTheSnapshotStopTheJob() throws Exception {
         run("CREATE MATERIALIZED VIEW kept AS TABLE plain");
-        assertReads(ROWS, "refreshed", () -> readAfter("kept", "REFRESH MATERIALIZED VIEW kept"));
-        assertReads(59, "high", () -> readAfter("parted", "ALTER TABLE parted DETACH PARTITION high"));
+        assertEquals(
+                upTo(ROWS),
+                refusedAndAccepted(
+                        Finding.SOURCE_CHANGED,
+                        "refreshed",
+                        () -> readAfter("kept", "REFRESH MATERIALIZED VIEW kept")));
+        assertRefused(
+                Finding.SOURCE_CHANGED, "high", () -> readAfter("parted", "ALTER TABLE parted DETACH PARTITION high"));
+        assertReads(59, "", () -> read("parted"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"plain", "viewed", "parted", QUERY, "called() c"})
     void aPolicyThatHidesAllRowsEmptiesNoCopy(String relation) throws Exception {
-        assertSays("Row-level security", assertThrows(ConnectorRefusal.class, () -> readAfter(relation, SECURITY)));
-        assertRefusedAtSubmission("Row-level security", () -> read(relation));
-        assertReads(0, "Row-level security", () -> readIncrement(relation));
+        assertRefused(Finding.HIDDEN_ROWS, "Row-level security", () -> readAfter(relation, SECURITY));
+        assertRefused(Finding.HIDDEN_ROWS, "Row-level security", () -> read(relation));
+        assertRefused(Finding.HIDDEN_ROWS, "Row-level security", () -> readIncrement(relation));
     }
 
     @Test
-    void aTenantReadsItsRowsWithAWarningUnlessItAsksForThePolicy() throws Exception {
+    void aTenantIsRefusedUnlessItAsksForThePolicy() throws Exception {
         run(SECURITY + "; CREATE POLICY own ON plain USING (n <= 10)");
-        assertReads(10, "Row-level security", () -> read("plain"));
-        assertReads(0, "Row-level security", () -> read("(SELECT n FROM plain WHERE n < 0) q"));
+        assertEquals(upTo(10), refusedAndAccepted(Finding.HIDDEN_ROWS, "BYPASSRLS", () -> read("plain")));
+        assertEquals(
+                upTo(0),
+                refusedAndAccepted(Finding.HIDDEN_ROWS, "plain", () -> read("(SELECT n FROM plain WHERE n < 0) q")));
         run("ALTER ROLE CURRENT_USER SET row_security = on");
         try {
             assertReads(10, "", () -> read("plain"));
@@ -255,7 +266,10 @@ class ReadHiddenRowsTest extends ReadDatabases {
     @ValueSource(strings = {"plain", "viewed", QUERY})
     void mariaDbsTruncationIsNotTakenForTheEndOfAReload(String relation) throws Exception {
         useMariaDb();
-        assertReads(ROWS, "", () -> readAfter(relation, "ALTER TABLE plain MODIFY n bigint"));
+        assertReads(ROWS, "", () -> readAfter(relation, "ALTER TABLE plain ADD other int INVISIBLE"));
+        assertSays(
+                "rewritten",
+                assertThrows(ConnectorRefusal.class, () -> readAfter(relation, "ALTER TABLE plain MODIFY n bigint")));
         String reload = "TRUNCATE plain; INSERT INTO plain SELECT seq FROM seq_201_to_320";
         assertSays("truncated", assertThrows(ConnectorRefusal.class, () -> readAfter(relation, reload)));
         assertSays(
@@ -272,6 +286,11 @@ class ReadHiddenRowsTest extends ReadDatabases {
                     assertThrows(
                             SQLException.class,
                             () -> impatient.rows(relation, Row.class).splits(1)));
+            run("CREATE TABLE first (n int)");
+            try (HeldResources held = new HeldResources()) {
+                plan("first", held);
+                assertRefusedAtSubmission("being loaded", () -> plan(relation, held));
+            }
             loader.commit();
         }
         assertReads(ROWS, "", () -> read(relation));

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.base.error.Finding;
+import io.rondo.base.log.Warnings;
 import io.rondo.engine.planned.position.SourceTexts;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.testing.database.Clients;
@@ -56,6 +58,19 @@ class ReadIncrementsTest extends ReadDatabases {
             List<Row> rows = runs.next(beforeTasks);
             assertEquals(List.of(), runs.warnings);
             return sorted(List.of(rows));
+        }
+
+        /** A run that is refused, and then the same with the finding accepted. */
+        List<Integer> nextAccepting(Finding finding, String part) throws Exception {
+            return refusedAndAccepted(finding, part, () -> nextWarning(part));
+        }
+
+        List<Integer> nextNotice(String part) throws Exception {
+            try (Warnings.Watch watch = Warnings.watch()) {
+                List<Integer> rows = nextWarning(part);
+                assertEquals(List.of(), watch.given());
+                return rows;
+            }
         }
 
         List<Integer> nextWarning(String part) throws Exception {
@@ -128,7 +143,7 @@ class ReadIncrementsTest extends ReadDatabases {
         sql(kind, "INSERT INTO tickets VALUES (6, 6, 0)");
         assertEquals(List.of(6), runs.next());
         sql(kind, "UPDATE tickets SET n = 7 WHERE k = 6");
-        assertEquals(List.of(), runs.nextWarning("has changed"));
+        assertEquals(List.of(), runs.nextNotice("have changed"));
     }
 
     @OnDatabases
@@ -161,17 +176,17 @@ class ReadIncrementsTest extends ReadDatabases {
     }
 
     @OnDatabases
-    void aRowThatChangesWithThePositionsTimeIsReadAgain(Kind kind) throws Exception {
+    void aRowThatChangesWithThePositionsTimeIsReadAgainOnlyIfThatIsAccepted(Kind kind) throws Exception {
         Runs runs = orders(kind, "date", "VALUES (1, 1, '2024-01-01'), (2, 2, '2024-01-01')");
         assertEquals(List.of(1, 2), runs.next());
         for (int n : List.of(3, 1, 3)) {
             sql(kind, "UPDATE orders SET n = " + n + " WHERE id = 1");
-            assertEquals(List.of(n), runs.nextWarning("are read again (1 of them)"));
+            assertEquals(List.of(n), runs.nextAccepting(Finding.ROWS_READ_TWICE, "twice"));
         }
         sql(kind, "UPDATE orders SET note = 'not read'; ALTER TABLE orders ADD COLUMN more int");
         assertEquals(List.of(), runs.next());
         sql(kind, "UPDATE orders SET n = 4 WHERE id = 2; INSERT INTO orders (id, n, k) VALUES (5, 5, '2024-01-02')");
-        assertEquals(List.of(4, 5), runs.nextWarning("are read again (1 of them)"));
+        assertEquals(List.of(4, 5), runs.nextAccepting(Finding.ROWS_READ_TWICE, "twice"));
         sql(kind, "DELETE FROM orders WHERE id = 5; INSERT INTO orders (id, n, k) VALUES (6, 6, '2024-01-02')");
         assertEquals(List.of(6), runs.next());
     }
@@ -190,7 +205,7 @@ class ReadIncrementsTest extends ReadDatabases {
         sql(kind, "UPDATE orders SET n = -2 WHERE id = 2; " + insert + "(3, 3, '2024-01-01 10:00:01')");
         assertEquals(List.of(3), runs.nextWarning("No run reads them again"));
         sql(kind, "UPDATE orders SET n = -3 WHERE id = 3; " + insert + "(4, 4, '2024-01-01 10:00:01.5')");
-        assertEquals(List.of(-3, 4), runs.nextWarning("are read again"));
+        assertEquals(List.of(-3, 4), runs.nextAccepting(Finding.ROWS_READ_TWICE, "twice"));
         sql(kind, insert + "(5, 5, '2024-01-01 10:00:02.5')");
         assertEquals(List.of(-5), runs.next(() -> databases.client(kind, "UPDATE orders SET n = -5 WHERE id = 5;")));
     }
@@ -219,7 +234,9 @@ class ReadIncrementsTest extends ReadDatabases {
         sql(kind, "ALTER TABLE orders RENAME COLUMN note TO remark");
         assertEquals(List.of(), runs.from(before.position.orElseThrow()).next());
         sql(kind, "INSERT INTO orders (id, n, k) VALUES (2, 2, 2), (4, 4, 4)");
-        assertEquals(List.of(4), runs.nextWarning("below the position 3 (at least 1)"));
+        assertEquals(
+                List.of(4),
+                runs.nextAccepting(Finding.ROWS_BELOW_POSITION, "below the position 3 have appeared (at least 1)"));
         assertEquals(List.of(), runs.next());
     }
 
@@ -230,12 +247,15 @@ class ReadIncrementsTest extends ReadDatabases {
         sql(kind, "UPDATE orders SET note = 'not read'");
         assertEquals(List.of(), runs.next());
         sql(kind, "UPDATE orders SET n = 2");
-        assertEquals(List.of(), runs.nextWarning("appeared or changed"));
+        assertEquals(List.of(), runs.nextWarning("have all changed"));
 
         runs = orders(kind, "bigint", "VALUES (1, 1, 1700000000)");
         assertEquals(List.of(1), runs.next());
         sql(kind, "UPDATE orders SET n = 2");
-        assertEquals(List.of(2), runs.nextWarning("are read again"), "a number that is no id may count seconds");
+        assertEquals(
+                List.of(2),
+                runs.nextAccepting(Finding.ROWS_READ_TWICE, "twice"),
+                "a number that is no id may count seconds");
     }
 
     @OnDatabases
@@ -296,7 +316,12 @@ class ReadIncrementsTest extends ReadDatabases {
             assertEquals(List.of(1), named.next());
             sql(kind, "INSERT INTO orders (id, n, k) VALUES (0, 0, '2024-01-01'), (2, 2, " + inHours(9) + ")");
             String position = named.runs.position.orElseThrow();
-            assertEquals(List.of(), unnamed.from(position).runs.next(() -> null));
+            assertEquals(
+                    List.of(),
+                    refusedAndAccepted(
+                            Finding.ROWS_BELOW_POSITION,
+                            "have appeared",
+                            () -> unnamed.from(position).runs.next(() -> null)));
             assertTrue(unnamed.runs.warnings.get(0).contains("ZoneId"), unnamed.runs.warnings::toString);
             sql(kind, "DELETE FROM orders WHERE id = 0");
             assertEquals(List.of(2), named.next());
@@ -349,7 +374,7 @@ class ReadIncrementsTest extends ReadDatabases {
                     kind,
                     "DELETE FROM orders WHERE id IN (" + late / 30 + ", " + (4000 + late / 10) + "); INSERT INTO orders"
                             + " (id, n, k) VALUES (-" + late + ", 0, " + late + "), (" + ++next + ", 1, " + next + ")");
-            assertEquals(List.of(1), runs.nextWarning("below the position"));
+            assertEquals(List.of(1), runs.nextAccepting(Finding.ROWS_BELOW_POSITION, "below the position"));
             assertEquals(List.of(), runs.next());
         }
         sql(kind, "DELETE FROM orders WHERE k > 9500");
@@ -400,6 +425,75 @@ class ReadIncrementsTest extends ReadDatabases {
         assertEquals(List.of(), runs.nextWarning("at or below the position"));
     }
 
+    @OnDatabases
+    void aJobThatReadsByIdIsStoppedByANewRowBelowItsPositionAndNotByAChangedOne(Kind kind) throws Exception {
+        Runs runs = orders(kind, "int UNIQUE", "VALUES (1, 1, 1), (2, 2, 2), (4, 4, 4)");
+        assertEquals(List.of(1, 2, 4), runs.next());
+        sql(kind, "UPDATE orders SET n = -1 WHERE id = 1; INSERT INTO orders (id, n, k) VALUES (5, 5, 5)");
+        assertEquals(List.of(5), runs.nextNotice("have changed (at least 1)"));
+        sql(kind, "DELETE FROM orders WHERE id = 2; INSERT INTO orders (id, n, k) VALUES (3, 3, 3)");
+        assertRefused(Finding.ROWS_BELOW_POSITION, "Raise their k", runs::next);
+        sql(kind, "UPDATE orders SET k = 6 WHERE id = 3");
+        assertEquals(List.of(3), runs.next());
+        sql(kind, "INSERT INTO orders (id, n, k) VALUES (0, 0, 0)");
+        assertEquals(List.of(), runs.nextAccepting(Finding.ROWS_BELOW_POSITION, "have appeared"));
+        assertEquals(List.of(), runs.next(), "the position has noted the row, though nothing was new");
+    }
+
+    @OnDatabases
+    void aChangedRowAtThePositionCanBeSkipped(Kind kind) throws Exception {
+        Runs runs = orders(kind, "date", "VALUES (1, 1, '2024-01-01')");
+        assertEquals(List.of(1), runs.next());
+        sql(kind, "UPDATE orders SET n = -1; INSERT INTO orders (id, n, k) VALUES (2, 2, '2024-01-02')");
+        assertRefused(Finding.ROWS_READ_TWICE, " 2024-01-01. A job that upserts", runs::next);
+        assertEquals(List.of(2), runs.from("2024-01-01").next());
+    }
+
+    @Test
+    @Tag("full")
+    void aPositionKnowsTheSchemaOfItsTable() throws Exception {
+        String first = databases.postgres().newSchema("first");
+        String second = databases.postgres().newSchema("second");
+        Clients.sql(first, "CREATE TABLE twins AS SELECT n, n AS k FROM generate_series(1, 2) n");
+        Clients.sql(second, "CREATE TABLE twins AS SELECT n, n AS k FROM generate_series(1, 3) n");
+        String third = databases.postgres().newSchema("third");
+        for (String relation : List.of("twins", "(SELECT * FROM twins) q")) {
+            Runs runs = new Runs(Jdbc.database(first), relation);
+            assertEquals(List.of(1, 2), runs.next());
+            String position = runs.runs.position.orElseThrow();
+            assertEquals(
+                    List.of(),
+                    new Runs(Jdbc.database(third + ",first"), relation)
+                            .from(position)
+                            .next());
+            Runs other = new Runs(Jdbc.database(second), relation).from(position);
+            assertEquals(List.of(3), other.nextAccepting(Finding.POSITION_OF_OTHER_SCHEMA, ".first, and"));
+            assertEquals(List.of(), other.next());
+            Runs upgraded = new Runs(Jdbc.database(second), relation).from(position.replaceFirst("; values=.*", ""));
+            assertEquals(List.of(3), upgraded.next(), "release 0.7.0 has stored neither values nor a place");
+            assertEquals(
+                    List.of(3),
+                    new Runs(Jdbc.database(first), "second.twins")
+                            .from(position)
+                            .next(),
+                    "as after position move");
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void aReplicaOfMariaDbIsRefusedAndAServerThatIsOnlyReadOnlyIsNot() throws Exception {
+        Runs runs = orders(Kind.MARIADB, "int", "VALUES (1, 1, 1)");
+        sql(Kind.MARIADB, "SET GLOBAL read_only = ON");
+        try {
+            assertEquals(List.of(1), runs.next());
+            sql(Kind.MARIADB, "SET GLOBAL gtid_slave_pos = '0-7-1'");
+            assertEquals(List.of(), runs.nextAccepting(Finding.READS_STANDBY, "standby or replica"));
+        } finally {
+            sql(Kind.MARIADB, "SET GLOBAL read_only = OFF; SET GLOBAL gtid_slave_pos = ''");
+        }
+    }
+
     @Test
     void peopleAreShownOnlyThePositionsValue() throws Exception {
         Runs runs = orders(Kind.SQLITE, "text", "VALUES (1, 1, 'a'), (2, 2, 'b; passed=1; seen=')");
@@ -423,7 +517,7 @@ class ReadIncrementsTest extends ReadDatabases {
         sql(kind, "INSERT INTO orders (id, n, k) VALUES (3, 3, '2024-01-02')");
         assertEquals(List.of(3), runs.next());
         sql(kind, "UPDATE orders SET n = 4 WHERE id = 2");
-        assertEquals(List.of(4), runs.nextWarning("are read again"));
+        assertEquals(List.of(4), runs.nextAccepting(Finding.ROWS_READ_TWICE, "twice"));
 
         runs = orders(kind, "date", "VALUES (1, 1, '2024-01-01'), (2, 2, '2205-01-01')")
                 .from("up to text:2205-01-01; passed=1; seen=" + seen);

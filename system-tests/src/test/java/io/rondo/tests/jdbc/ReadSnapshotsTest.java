@@ -3,16 +3,17 @@ package io.rondo.tests.jdbc;
 import static io.rondo.tests.jdbc.Databases.bySplit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Args;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Text;
+import io.rondo.base.error.Finding;
+import io.rondo.base.log.Warnings;
 import io.rondo.client.Job;
 import io.rondo.client.Rondo;
-import io.rondo.engine.executed.connector.HeldResources;
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.planned.io.HeldResources;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.minicluster.MiniCluster;
@@ -22,10 +23,7 @@ import io.rondo.testing.database.Clients;
 import io.rondo.testing.postgres.PgBouncer;
 import io.rondo.testing.postgres.Postgres;
 import io.rondo.tests.jdbc.Databases.Kind;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,8 +35,10 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** All tasks of a job see PostgreSQL at one moment. */
+/** All tasks of a job see PostgreSQL at one moment, or the job fails. */
 @Tag("full")
 class ReadSnapshotsTest extends ReadDatabases {
     private static void assertOneSnapshotWhileHeld(String url, String table, Callable<?> awaitChange) throws Exception {
@@ -53,7 +53,7 @@ class ReadSnapshotsTest extends ReadDatabases {
             assertEquals(upTo(ROWS), planned.rows());
             assertEquals(upTo(ROWS), second.rows());
         }
-        assertEquals(upTo(10), planned.rows());
+        assertEquals(upTo(10), refusedAndAccepted(Finding.SOURCE_CHANGED, "--detach", planned::rows));
     }
 
     @Test
@@ -61,29 +61,28 @@ class ReadSnapshotsTest extends ReadDatabases {
         assertOneSnapshotWhileHeld(databases.url(Kind.POSTGRES), "direct", () -> null);
     }
 
-    @Test
-    void theSubmitterSaysInPlainWordsThatItHasLostTheSnapshot() throws Exception {
-        fill(Kind.POSTGRES, "lost", ROWS);
-        PrintStream before = System.err;
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
-        try {
-            try (HeldResources held = new HeldResources()) {
-                Planned.of(jdbc(Kind.POSTGRES).rows("lost", Row.class), held);
-            }
-            assertEquals("", printed.toString(StandardCharsets.UTF_8));
-            try (HeldResources held = new HeldResources()) {
-                Planned.of(jdbc(Kind.POSTGRES).rows("lost", Row.class), held);
-                sql(
-                        Kind.POSTGRES,
-                        "SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity"
-                                + " WHERE state = 'idle in transaction'");
-            }
-        } finally {
-            System.setErr(before);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void withoutItsSnapshotATaskFailsOnlyIfItsRowsHaveChanged(boolean neverHeld) throws Exception {
+        Kind kind = Kind.POSTGRES;
+        sql(kind, "DROP TABLE IF EXISTS lost, aside");
+        fill(kind, "lost", ROWS);
+        Jdbc database = neverHeld ? jdbc(kind).maxConnections(1) : jdbc(kind);
+        Planned<?> table;
+        Planned<?> query;
+        try (HeldResources held = new HeldResources()) {
+            table = Planned.of(database.rows("lost", Row.class), held);
+            query = Planned.of(database.rows("(SELECT n FROM lost) q", "n", Row.class), held);
         }
-        String warning = printed.toString(StandardCharsets.UTF_8);
-        assertTrue(warning.startsWith("Warning: The job's snapshot of jdbc:postgresql:"), warning);
+        try (Warnings.Watch watch = Warnings.watch()) {
+            fill(kind, "aside", 1);
+            sql(kind, "INSERT INTO lost VALUES (1000)");
+            assertEquals(upTo(ROWS), table.rows());
+            assertEquals(List.of(), watch.given());
+        }
+        sql(kind, "UPDATE lost SET n = -n WHERE n = 100");
+        assertRefused(Finding.SOURCE_CHANGED, "has changed since", table::rows);
+        assertRefused(Finding.SOURCE_CHANGED, "has changed since", query::rows);
     }
 
     @Test

@@ -203,13 +203,12 @@ class YearTest extends KilledRuns {
         site.run(0);
     }
 
-    /** The run warns, and its operator lets the next one read the last days again. */
+    /** The run is refused, and its operator lets the next one read the last days again. */
     private void backdate(Site site) throws Exception {
         site.run(0);
         String before = site.shop.backdateCustomer();
-        JsonNode result = site.run(0);
-        assertEquals(1, result.path("warnings").size(), result + ", seed " + SEED);
-        assertTrue(result.at("/warnings/0").asText().contains("position"), result.toString());
+        JsonNode result = site.run(2);
+        assertEquals("rows-below-position", result.at("/failure/code").asText(), result + ", seed " + SEED);
         Commands.run(0, List.of("position", "set", site.root + "/position", site.input("changed in "), before));
         site.run(0);
     }

@@ -83,6 +83,10 @@ final class FailureReports {
             code = withoutNativeCode.get().code();
             message = withoutNativeCode.get().getMessage()
                     + (TaskUserMark.isSet() ? " A task user's TMPDIR always lies in the worker's --scratch." : "");
+        } else if (cause instanceof ConnectorFailure failed && failed.finding().isPresent()) {
+            kind = ErrorKind.USER;
+            code = failed.finding().get().code();
+            message = shortened(failed.finding().get().getMessage());
         } else if (cause instanceof ConnectorFailure failed) {
             kind = failed.isTransient() ? ErrorKind.RETRYABLE : ErrorKind.USER;
             code = failed.isRefusal() ? ErrorCode.CONNECTOR_REFUSED.text() : "connector-failed";

@@ -37,7 +37,9 @@ import io.rondo.minicluster.junit.MiniClusterTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -276,6 +278,20 @@ class IncrementalTest {
     }
 
     @Test
+    void aYoungFileThatEndsWithinALineWaitsUnlessItsAgeIsSaidToSuffice() throws Exception {
+        put("in/a", "1\n");
+        Path upload = put("in/b", "2\n34");
+        assertEquals("1", run(strict(), Copy.class, path("in")));
+        Files.writeString(upload, "56\n", StandardOpenOption.APPEND);
+        Files.setLastModifiedTime(
+                put("in/old", "7"), FileTime.from(Instant.now().minusSeconds(120)));
+        put("in/json", "[8]");
+        assertEquals("2,3456,7,[8]", copy());
+        put("in/c", "9");
+        assertEquals("9", run(strict().setting("rondo.min-age", "0s"), Copy.class, path("in")));
+    }
+
+    @Test
     void aFileThatKeepsATemporaryNameIsReportedUnlessThePathAsksForIt() throws Exception {
         Files.setLastModifiedTime(put("in/a.part", "1\n"), FileTime.fromMillis(1_000));
         assertWarns("a.part");
@@ -468,7 +484,7 @@ class IncrementalTest {
     void theOptionLeavesTheOtherSideWhole(String how) throws Exception {
         put("names/all", "a=A\nb=B\n");
         put("in/1", "a1\n");
-        Jobs jobs = rondo.incremental(position);
+        Jobs jobs = strict();
         assertEquals("a1 a=A", run(jobs, Enrich.class, path("in"), path("names"), how));
         put("names/all", "a=A\nb=Bee\n");
         assertEquals("nothing new", run(jobs, Enrich.class, path("in"), path("names"), how));

@@ -4,6 +4,7 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.io.HeldResources;
 import io.rondo.engine.planned.job.DefinedJob;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
@@ -55,6 +56,7 @@ public final class JobSubmitter {
         try (Warnings.Watch warnings = Warnings.watch(request.settings())) {
             checkCompression(request.settings());
             DefinedJob defined = DefinedJob.of(request, storages);
+            HeldResources.defined(defined.plan());
             Workload work = new Targets(defined, storages, paths, scope).ask(writable, engine, warnings);
             PlannedJob job = planner.plan(defined, work);
             warnings.check(List.of());

@@ -62,6 +62,11 @@ public interface Dialect {
     /** Whether the server has ended a deadlock, a wait for a lock, or the session. */
     boolean isAborted(SQLException e);
 
+    /** Whether a table was truncated or rebuilt after the transaction began, which therefore cannot read it. */
+    default boolean isRewritten(SQLException e) {
+        return false;
+    }
+
     /** Whether the same work may succeed on a new connection. */
     default boolean passes(SQLException e) {
         return isBusy(e)

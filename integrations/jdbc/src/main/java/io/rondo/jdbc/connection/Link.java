@@ -1,5 +1,7 @@
 package io.rondo.jdbc.connection;
 
+import io.rondo.engine.executed.connector.Connectors;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -30,6 +32,7 @@ public final class Link implements Closeable {
     private final Database database;
     private final Optional<Parting> parting;
     private final List<Link> ofThread = CONNECTED.get();
+    private Optional<Moment> moment = Optional.empty();
     private Slot slot;
     private boolean blocksOthers;
 
@@ -43,6 +46,12 @@ public final class Link implements Closeable {
     public Link(Database database, Parting parting) {
         this.database = database;
         this.parting = Optional.of(parting);
+    }
+
+    /** Makes the link borrow the moment's transactions, in place of connecting. */
+    public Link at(Optional<Moment> held) {
+        moment = held;
+        return this;
     }
 
     /** Does the work, and repeats it after a failure that passes. The session may differ from call to call. */
@@ -64,7 +73,10 @@ public final class Link implements Closeable {
     /** Drops the connection, and pauses before the next. Throws if the failure will not pass. */
     public void recover(Outage outage, SQLException failure) throws Exception {
         close();
-        if (database.dialect().passes(failure)) {
+        if (moment.isPresent() && database.dialect().isRewritten(failure)) {
+            throw new ConnectorRefusal(
+                    "The table was truncated or rewritten after the job began. Run the job again.", failure);
+        } else if (database.dialect().passes(failure)) {
             giveUpOthers(true);
         }
         outage.endure(failure);
@@ -72,15 +84,29 @@ public final class Link implements Closeable {
 
     private Session session(Outage outage) throws Exception {
         while (slot == null) {
-            slot = Slot.take(database, 0, database::connectOnce).orElse(null);
+            if (moment.isPresent() && !moment.get().isHeld()) {
+                Connectors.warn("The job's transactions in " + database.url() + " have ended with their connections, so"
+                        + " later tasks read the rows as they are then.");
+                moment = Optional.empty();
+            }
+            slot = (moment.isPresent() ? moment.get().borrow() : Slot.take(database, 0, database::connectOnce))
+                    .orElse(null);
             if (slot != null) {
                 ofThread.add(this);
                 blocksOthers = parting.isPresent() && database.dialect().blocksOthers(slot.session());
-            } else if (!giveUpOthers(true) && !Slot.awaitHere(database)) {
-                outage.pause();
+            } else if (!giveUpOthers(true)) {
+                awaitTurn(outage);
             }
         }
-        return slot.session();
+        return moment.isPresent() ? new Session(slot.session().connection(), database.dialect(), true) : slot.session();
+    }
+
+    private void awaitTurn(Outage outage) throws Exception {
+        if (moment.isPresent()) {
+            moment.get().await();
+        } else if (!Slot.awaitHere(database)) {
+            outage.pause();
+        }
     }
 
     /** Returns whether there were any. Without {@code all}, only those go that would block this link. */
@@ -105,7 +131,9 @@ public final class Link implements Closeable {
         Slot closing = slot;
         slot = null;
         ofThread.remove(this);
-        if (closing != null) {
+        if (closing != null && moment.isPresent()) {
+            moment.get().giveBack(closing);
+        } else if (closing != null) {
             closing.close();
         }
     }

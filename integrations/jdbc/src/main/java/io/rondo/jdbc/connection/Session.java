@@ -15,8 +15,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** Runs statements on a connection. Errors that no retry can mend are thrown as a {@link ConnectorRefusal}. */
-public record Session(Connection connection, Dialect dialect) implements Closeable {
+/**
+ * Runs statements on a connection. Errors that no retry can mend are thrown as a {@link ConnectorRefusal}.
+ *
+ * @param lent whether its transaction is a {@link Moment}'s, and so must stay open
+ */
+public record Session(Connection connection, Dialect dialect, boolean lent) implements Closeable {
     /**
      * The classes of SQL states for unsupported features, bad data, constraints, logins, unknown names, syntax, rights
      * and triggers.
@@ -27,6 +31,10 @@ public record Session(Connection connection, Dialect dialect) implements Closeab
 
     /** The SQL states for bad data, and for a value that would be cut. */
     private static final Pattern BAD_VALUE = Pattern.compile("22...|01000");
+
+    public Session(Connection connection, Dialect dialect) {
+        this(connection, dialect, false);
+    }
 
     /** Reads the current row of a result. */
     public interface RowReader<T> {
@@ -114,9 +122,9 @@ public record Session(Connection connection, Dialect dialect) implements Closeab
         return dialect.isPooled(this);
     }
 
-    /** Ends the transaction, if there is one, and returns to committing each statement. */
+    /** Ends the transaction, if it has one of its own, and returns to committing each statement. */
     public void rollBack() throws SQLException {
-        if (!connection.getAutoCommit()) {
+        if (!lent && !connection.getAutoCommit()) {
             connection.rollback();
             connection.setAutoCommit(true);
         }

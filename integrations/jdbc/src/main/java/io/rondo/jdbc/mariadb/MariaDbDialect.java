@@ -31,6 +31,7 @@ public final class MariaDbDialect implements Writing, Reading.Provider {
     private static final Set<String> BUSY_CODE_STATES = Set.of("08004", "42000", "HY000", "08S01");
 
     private static final int KILLED_CODE = 1927;
+    private static final int REWRITTEN_CODE = 1412;
 
     /** It has ended a deadlock, or a wait for a lock. Each has a state and a code. */
     private static final Set<String> LOCK_CODES = Set.of("40001 1213", "HY000 1205");
@@ -92,13 +93,18 @@ public final class MariaDbDialect implements Writing, Reading.Provider {
                 || ("70100".equals(e.getSQLState()) && e.getErrorCode() == KILLED_CODE);
     }
 
+    @Override
+    public boolean isRewritten(SQLException e) {
+        return e.getErrorCode() == REWRITTEN_CODE;
+    }
+
     /**
-     * Sets the session to UTC, lifts its limit on a statement's time, and lets a task take an hour over the rows that it has
+     * Sets the session to UTC, lifts its limits on a statement's time and rows, and lets a task take an hour over the rows that it has
      * fetched. MariaDB has no settings for one transaction, so {@link #end} puts them back.
      */
     @Override
     public void begin(Session session) throws SQLException {
-        session.execute("SET time_zone = '+00:00', net_write_timeout = 3600");
+        session.execute("SET time_zone = '+00:00', net_write_timeout = 3600, sql_select_limit = 18446744073709551615");
         liftLimits(session);
     }
 
@@ -116,7 +122,7 @@ public final class MariaDbDialect implements Writing, Reading.Provider {
 
     @Override
     public void end(Session session) throws SQLException {
-        session.execute("SET time_zone = DEFAULT, net_write_timeout = DEFAULT");
+        session.execute("SET time_zone = DEFAULT, net_write_timeout = DEFAULT, sql_select_limit = DEFAULT");
         session.execute("SET /*M! max_statement_time = @rondo_time_limit, */"
                 + " /*!50708 max_execution_time = @rondo_time_limit, */"
                 + " /*!80012 sort_buffer_size = DEFAULT, */ @rondo_time_limit = NULL");

@@ -3,6 +3,8 @@ package io.rondo.jdbc.mariadb;
 import io.rondo.jdbc.connection.Database;
 import io.rondo.jdbc.connection.Session;
 import io.rondo.jdbc.read.Clause;
+import io.rondo.jdbc.read.HeldMoment;
+import io.rondo.jdbc.read.JobSnapshots;
 import io.rondo.jdbc.read.Key;
 import io.rondo.jdbc.read.OpenWriters;
 import io.rondo.jdbc.read.Reading;
@@ -17,9 +19,21 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Each task reads in a transaction of its own. Open writers show by their uncommitted rows. */
-final class MariaDbReading extends Reading {
+/** Tasks read a {@link HeldMoment}. Open writers show by their uncommitted rows. */
+final class MariaDbReading extends Reading implements HeldMoment.Transactions {
     private static final int CELLS = 1 << 14;
+
+    /** Half of each limit on connections is left to others. */
+    private static final String ROOM =
+            "SELECT IF(@@max_user_connections > 0, LEAST(@@max_user_connections, @@max_connections), @@max_connections) DIV 2";
+
+    /** The end of InnoDB's log, under the names of MariaDB and of MySQL. */
+    private static final String LOG_END =
+            "SHOW GLOBAL STATUS WHERE Variable_name IN ('Innodb_lsn_current', 'Innodb_redo_log_current_lsn')";
+
+    /** MySQL shows an ordinary user only that it is read-only. */
+    private static final String READ_ONLY_REPLICA =
+            "SELECT CONCAT(@@global.read_only) NOT IN ('0', 'OFF') /*M! AND @@gtid_slave_pos <> '' */";
 
     MariaDbReading() {
         super(new MariaDbCatalog(), new MariaDbRawValues());
@@ -50,8 +64,40 @@ final class MariaDbReading extends Reading {
     @Override
     public boolean begin(Session session, Database database, String snapshot) throws SQLException {
         super.begin(session, database, snapshot);
-        session.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+        if (!session.lent()) {
+            session.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+        }
         return false;
+    }
+
+    @Override
+    public JobSnapshots snapshots(Database database) throws Exception {
+        return HeldMoment.of(database, this);
+    }
+
+    @Override
+    public int allowed(Session session, List<Database> written) throws SQLException {
+        return session.query(row -> row.getInt(1), ROOM).get(0);
+    }
+
+    @Override
+    public Optional<String> commitMark(Session session) throws SQLException {
+        return session.query(row -> row.getString(2), LOG_END).stream().findFirst();
+    }
+
+    @Override
+    public void beginHeld(Session session) throws SQLException {
+        session.connection().setAutoCommit(false);
+        session.execute("SET wait_timeout = 2147483");
+        session.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+        session.execute("START TRANSACTION WITH CONSISTENT SNAPSHOT");
+    }
+
+    @Override
+    public boolean isStandby(Session session) throws SQLException {
+        return session.holds(READ_ONLY_REPLICA)
+                || session.query(row -> row.getString(2), "SHOW GLOBAL STATUS LIKE 'Slave_running'")
+                        .contains("ON");
     }
 
     /** A TRUNCATE commits at once, so a table looks empty until its reload commits. */
@@ -59,18 +105,17 @@ final class MariaDbReading extends Reading {
     public void requireNoLoad(Relation empty) throws SQLException {
         empty.session().rollBack();
         empty.session().execute("SET TRANSACTION ISOLATION LEVEL READ UNCOMMITTED");
-        if (empty.has(Clause.ALWAYS)) {
+        boolean loaded = empty.has(Clause.ALWAYS);
+        empty.session().rollBack();
+        if (loaded && !empty.has(Clause.ALWAYS)) {
             throw new SQLRecoverableException(empty.sql() + " is being loaded, and has no committed rows yet.");
         }
     }
 
-    /** A replica shows an ordinary user only that it is read-only. */
     @Override
     public Optional<OpenWriters.Transaction> await(OpenWriters writers) throws Exception {
         Session session = writers.key().relation().session();
-        if (!List.of("0", "OFF").containsAll(session.texts("SELECT @@global.read_only"))) {
-            writers.tellOfStandby();
-        }
+
         Clause digests = digests(writers.key(), writers.rows(), writers.changing());
         session.rollBack();
         BitSet unsettled = new BitSet();

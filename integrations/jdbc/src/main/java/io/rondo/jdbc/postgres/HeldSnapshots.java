@@ -1,13 +1,18 @@
 package io.rondo.jdbc.postgres;
 
-import io.rondo.engine.executed.connector.HeldResources;
+import io.rondo.engine.planned.io.HeldResources;
 import io.rondo.jdbc.connection.Database;
+import io.rondo.jdbc.connection.Session;
 import io.rondo.jdbc.read.JobSnapshots;
 import java.io.Closeable;
 import java.io.IOException;
+import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -18,6 +23,9 @@ final class HeldSnapshots extends JobSnapshots implements Closeable {
 
     /** Those that splits name. There are several only if a program's own source cuts tables one by one. */
     private final Set<Snapshot> promised = new HashSet<>();
+
+    /** The transactions that each snapshot sees, by its id. Without a snapshot, those that the first table has seen. */
+    private final Map<String, String> visible = new HashMap<>();
 
     private Optional<Snapshot> current = Optional.empty();
     private boolean taken;
@@ -64,6 +72,14 @@ final class HeldSnapshots extends JobSnapshots implements Closeable {
         String id = forEnds(database);
         current.ifPresent(promised::add);
         return id;
+    }
+
+    @Override
+    public String forSplits(Session session, String id, OptionalLong rows, boolean alone) throws SQLException {
+        if (!visible.containsKey(id)) {
+            visible.put(id, session.texts(SplitSnapshot.VISIBLE_NOW).get(0));
+        }
+        return new SplitSnapshot(id, alone ? "" : visible.get(id), rows).text();
     }
 
     @Override

@@ -75,7 +75,7 @@ final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader, Re
         this.name = scan.table() + " of " + scan.database().url() + ", split " + scan.range();
         this.scan = scan;
         this.type = type;
-        this.stream = new RowStream(scan.database(), session -> scan.begin(session, this::query));
+        this.stream = new RowStream(scan, session -> scan.begin(session, this::query));
         stream.open();
     }
 

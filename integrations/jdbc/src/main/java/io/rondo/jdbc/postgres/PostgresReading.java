@@ -1,13 +1,13 @@
 package io.rondo.jdbc.postgres;
 
 import io.rondo.api.io.RecordReader;
-import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.formats.row.RowType;
 import io.rondo.jdbc.connection.Database;
 import io.rondo.jdbc.connection.Session;
 import io.rondo.jdbc.read.Clause;
 import io.rondo.jdbc.read.JobSnapshots;
 import io.rondo.jdbc.read.OpenWriters;
+import io.rondo.jdbc.read.Range;
 import io.rondo.jdbc.read.RangeScan;
 import io.rondo.jdbc.read.Reading;
 import io.rondo.jdbc.read.Relation;
@@ -21,6 +21,14 @@ import java.util.Set;
 final class PostgresReading extends Reading {
     /** How versions of PostgreSQL say that a snapshot's transaction has ended. */
     private static final Set<String> ENDED_STATES = Set.of("22023", "42704", "55000");
+
+    private static final String PLACES = """
+            SELECT DISTINCT current_database() || '.' || nspname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+            WHERE %s ORDER BY 1""";
+
+    /** Partitions come and go, in any schema. */
+    private static final String QUERIED = "c.oid IN (TABLE rondo_read) AND relkind IN ('r', 'p', 'v', 'm', 'f')"
+            + " AND relpersistence <> 't' AND c.oid NOT IN (SELECT inhrelid FROM pg_inherits)";
 
     PostgresReading() {
         super(new PostgresCatalog(), PostgresRawValues.INSTANCE);
@@ -52,7 +60,8 @@ final class PostgresReading extends Reading {
     }
 
     @Override
-    public boolean begin(Session session, Database database, String id) throws SQLException {
+    public boolean begin(Session session, Database database, String snapshot) throws SQLException {
+        String id = SplitSnapshot.parse(snapshot).id();
         super.begin(session, database, id);
         try (Statement statement = session.connection().createStatement()) {
             // Scans that join one another would give the rows in another order each time.
@@ -69,8 +78,7 @@ final class PostgresReading extends Reading {
                     || !ENDED_STATES.contains(String.valueOf(e.getSQLState()))) {
                 throw e;
             }
-            Connectors.warn("The job's snapshot of " + database.url() + " has ended with its submitter's connection, so"
-                    + " this task reads the rows as they are now.");
+
             return begin(session, database, "");
         }
     }
@@ -94,16 +102,35 @@ final class PostgresReading extends Reading {
     }
 
     @Override
-    public void checkHiddenRows(Relation relation, boolean empty) throws SQLException {
-        RowSecurity.of(relation).check(empty);
+    public void checkHiddenRows(Relation relation) throws SQLException {
+        RowSecurity.of(relation).check();
     }
 
     @Override
-    public void checkHiddenRowsAgain(Relation relation, boolean emptied) throws SQLException {
+    public boolean checkHiddenRowsAgain(Relation relation, boolean emptied) throws SQLException {
         RowSecurity security = RowSecurity.of(relation);
-        if (emptied || security.bindsUser()) {
-            security.check(emptied);
-        }
+        return (emptied || security.bindsUser()) && security.check();
+    }
+
+    @Override
+    public void requireUnchanged(Relation relation, Range range) throws SQLException {
+        SplitSnapshot.parse(range.snapshot()).requireUnchanged(relation, range.where(), showsVersions(relation));
+    }
+
+    @Override
+    public boolean isStandby(Session session) throws SQLException {
+        return Standby.is(session);
+    }
+
+    /** The search path may have several schemas, so the relations themselves are asked. */
+    @Override
+    public String placeOf(Relation relation) throws SQLException {
+        Session session = relation.session();
+        return String.join(
+                ", ",
+                relation.isNamed()
+                        ? session.texts(PLACES.formatted("c.oid = to_regclass(?)"), relation.sql())
+                        : session.texts(Rewrites.WITH_READ + PLACES.formatted(QUERIED)));
     }
 
     @Override
@@ -119,10 +146,7 @@ final class PostgresReading extends Reading {
     /** Empty for a view or a query, and for a user who may read only some columns. */
     @Override
     public Optional<String> versions(Relation relation, Clause rows) throws SQLException {
-        if (!catalog().isTable(relation)
-                || relation.session()
-                        .texts("SELECT 1 WHERE has_table_privilege(to_regclass(?), 'SELECT')", relation.sql())
-                        .isEmpty()) {
+        if (!showsVersions(relation)) {
             return Optional.empty();
         }
         return relation
@@ -130,5 +154,12 @@ final class PostgresReading extends Reading {
                 .query(relation.session(), row -> row.getString(1))
                 .stream()
                 .findFirst();
+    }
+
+    private boolean showsVersions(Relation relation) throws SQLException {
+        return catalog().isTable(relation)
+                && !relation.session()
+                        .texts("SELECT 1 WHERE has_table_privilege(to_regclass(?), 'SELECT')", relation.sql())
+                        .isEmpty();
     }
 }

@@ -44,7 +44,7 @@ final class PostgresWriters {
     static Optional<Transaction> await(OpenWriters open) throws Exception {
         Session session = open.key().relation().session();
         if (Standby.is(session)) {
-            open.tellOfStandby();
+
             // Such a writer may be another table's, so it must not stop a job that cannot read its rows again.
             return awaitPrimary(open, session).filter(writer -> open.repeatable());
         }

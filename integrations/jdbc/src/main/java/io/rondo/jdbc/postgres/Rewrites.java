@@ -17,6 +17,8 @@ import java.util.List;
  * <p>A query of the catalog sees it as of the snapshot, while the catalog's functions see it as it is now.
  */
 final class Rewrites {
+    static final String SOURCE_CHANGED = "source-changed";
+
     /**
      * The relations that this transaction has read, also through views, parents and functions. It leaves out the scratch
      * tables that a function has made or truncated.
@@ -149,6 +151,9 @@ final class Rewrites {
             throw new ConnectorRefusal(
                     change + " after the job's snapshot was taken, which has lost its rows. Run the job again.");
         }
-        Connectors.warn(change + " after the job's snapshot was taken. Tasks that start now see that change.");
+        Connectors.refuse(
+                SOURCE_CHANGED,
+                change
+                        + " after the job's snapshot was taken, so only some tasks would see its earlier rows. Run the job again.");
     }
 }

@@ -1,7 +1,6 @@
 package io.rondo.jdbc.postgres;
 
 import io.rondo.engine.executed.connector.Connectors;
-import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.jdbc.connection.Session;
 import io.rondo.jdbc.read.Clause;
 import io.rondo.jdbc.read.Relation;
@@ -10,17 +9,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Tells when PostgreSQL's row-level security may hide rows of a relation. A tenant means to read only its share, and a
- * copy does not. So that is a warning, and a refusal only if no row is left. A user who sets {@code row_security} has
- * chosen, and gets neither.
+ * Refuses a relation of which PostgreSQL's row-level security may hide rows, as pg_dump does. A tenant may mean to read only its
+ * share. A user who sets {@code row_security} has said so, and is not refused.
  *
  * @param tables those behind the relation whose policies do not plainly admit every row
  */
 record RowSecurity(Relation relation, List<Table> tables) {
     /** A partition that is read through its parent has the parent's policies. */
     private static final String TABLES = Rewrites.WITH_READ + """
-            SELECT relation::regclass::text, row_security_active(relation),
-              has_any_column_privilege(relation, 'SELECT') AND has_schema_privilege(relnamespace, 'USAGE')
+            SELECT relation::regclass::text, row_security_active(relation)
             FROM rondo_read JOIN pg_class c ON c.oid = relation
             WHERE (relrowsecurity OR row_security_active(relation))
               AND (relhassubclass OR pg_relation_size(relation) > 0)
@@ -32,18 +29,13 @@ record RowSecurity(Relation relation, List<Table> tables) {
               AND (SELECT source FROM pg_settings WHERE name = 'row_security') NOT IN ('client', 'user', 'database user')
             ORDER BY 1""";
 
-    private static final String REMEDY = " To read all rows, connect as a user with BYPASSRLS. If the job is meant to"
-            + " read only what the policies show, run ALTER ROLE CURRENT_USER SET row_security = on as its user.";
-
     /** @param active whether the policies apply when this user queries it directly */
-    record Table(String name, boolean active, boolean readable) {}
+    record Table(String name, boolean active) {}
 
     /** The relation must have been queried in the session's transaction. */
     static RowSecurity of(Relation relation) throws SQLException {
         Session session = relation.session();
-        return new RowSecurity(
-                relation,
-                session.query(row -> new Table(row.getString(1), row.getBoolean(2), row.getBoolean(3)), TABLES));
+        return new RowSecurity(relation, session.query(row -> new Table(row.getString(1), row.getBoolean(2)), TABLES));
     }
 
     /** Whether the user is subject to a policy. The owner of a view may be so while the user is not. */
@@ -51,24 +43,17 @@ record RowSecurity(Relation relation, List<Table> tables) {
         return tables.stream().anyMatch(Table::active);
     }
 
-    /** @param emptied whether the relation has no rows, so that its copy would lose all */
-    void check(boolean emptied) throws SQLException {
+    /** Returns whether policies apply, which the user has then accepted. */
+    boolean check() throws SQLException {
         if (tables.isEmpty() || !applies()) {
-            return;
+            return false;
         }
-        for (Table table : emptied ? tables : List.<Table>of()) {
-            if (!showsRows(table)) {
-                throw new ConnectorRefusal("Row-level security shows the job no row of " + table.name
-                        + ", so the job would take it for empty." + REMEDY);
-            }
-        }
-        Connectors.warn("Row-level security may hide rows of "
-                + tables.stream().map(Table::name).collect(Collectors.joining(", ")) + " from the job." + REMEDY);
-    }
-
-    /** If it does, a query's own condition may be why that has no rows. */
-    private boolean showsRows(Table table) throws SQLException {
-        return bindsUser() && table.readable && new Relation(relation.session(), table.name).has(Clause.ALWAYS);
+        Connectors.refuse(
+                "hidden-rows",
+                "Row-level security lets the job read only what the policies of "
+                        + tables.stream().map(Table::name).collect(Collectors.joining(", "))
+                        + " show. To read all rows, connect as a user with BYPASSRLS.");
+        return true;
     }
 
     /** Asks as pg_dump does, since views and functions may run with the rights of their owners. */

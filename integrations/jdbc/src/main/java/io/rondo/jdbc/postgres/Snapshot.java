@@ -4,7 +4,6 @@ import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.recorded.Advice;
 import io.rondo.jdbc.connection.Database;
-import io.rondo.jdbc.connection.JdbcUrl;
 import io.rondo.jdbc.connection.Outage;
 import io.rondo.jdbc.connection.Session;
 import io.rondo.jdbc.connection.Slot;
@@ -19,7 +18,7 @@ import java.util.Optional;
  * A snapshot of PostgreSQL that the submitter holds for a job's tasks. Its transaction touches no table, so it blocks no
  * change of one, not even the job's own.
  */
-record Snapshot(JdbcUrl url, Slot slot, String id) implements Closeable {
+record Snapshot(Slot slot, String id) implements Closeable {
     /** The first half of a shared advisory lock by which transactions show that they only read. */
     static final int READING_LOCK = 0x726F6E64;
 
@@ -27,7 +26,6 @@ record Snapshot(JdbcUrl url, Slot slot, String id) implements Closeable {
     private static final Map<String, String> SHORT_TIMEOUT = Map.of("socketTimeout", "5");
 
     private static final int PROBES = 5;
-    private static final int ANSWER_SECONDS = 5;
 
     /** One slot is left to tasks, which could not run otherwise. */
     static Optional<Snapshot> export(Database database) throws Exception {
@@ -36,7 +34,7 @@ record Snapshot(JdbcUrl url, Slot slot, String id) implements Closeable {
         try {
             if (slot.isEmpty()) {
                 if (database.limits().connections() > 1) { // with one, a table is read by a single task
-                    warnOfNone(
+                    tellOfNone(
                             database,
                             "The connections that " + new Advice("Jdbc.maxConnections", "--connections").inWarning()
                                     + " allows are in use.");
@@ -50,9 +48,9 @@ record Snapshot(JdbcUrl url, Slot slot, String id) implements Closeable {
             String id = session.texts("SELECT pg_export_snapshot()").get(0);
             Standby.tellOfMissingFeedback(session, database.url());
             usable = isUsable(database, id, session.isPooled());
-            return usable ? Optional.of(new Snapshot(database.url(), slot.get(), id)) : Optional.empty();
+            return usable ? Optional.of(new Snapshot(slot.get(), id)) : Optional.empty();
         } catch (ConnectorRefusal unsupported) {
-            warnOfNone(database, unsupported.getMessage());
+            tellOfNone(database, unsupported.getMessage());
             return Optional.empty();
         } finally {
             if (slot.isPresent() && !usable) {
@@ -69,7 +67,7 @@ record Snapshot(JdbcUrl url, Slot slot, String id) implements Closeable {
                 return Reading.of(database.dialect()).begin(session, database, id);
             } catch (SQLException e) {
                 if (!database.dialect().isBusy(e) || probe == PROBES) {
-                    warnOfNone(database, "There is no second connection beside it. " + e.getMessage());
+                    tellOfNone(database, "There is no second connection beside it. " + e.getMessage());
                     return false;
                 }
                 outage.pause(); // a connection that was just closed still counts
@@ -77,27 +75,13 @@ record Snapshot(JdbcUrl url, Slot slot, String id) implements Closeable {
         }
     }
 
-    private static void warnOfNone(Database database, String why) {
-        Connectors.warn("No snapshot of " + database.url() + " is held, so each task reads the rows as they are when it"
-                + " starts. " + why);
+    private static void tellOfNone(Database database, String why) {
+        Connectors.notice("No snapshot of " + database.url()
+                + " is held, so the job fails if it finds that a table changes before it is read. " + why);
     }
 
-    /** Says so if the snapshot was lost while the job ran. */
     @Override
     public void close() throws IOException {
-        try (slot) {
-            if (!isConnected()) {
-                Connectors.warn("The job's snapshot of " + url + " was lost with its connection. Tasks that started"
-                        + " after that have read the rows as they were then; their logs say so.");
-            }
-        }
-    }
-
-    private boolean isConnected() {
-        try {
-            return slot.session().connection().isValid(ANSWER_SECONDS);
-        } catch (SQLException broken) {
-            return false;
-        }
+        slot.close();
     }
 }

@@ -16,11 +16,13 @@ import java.util.stream.IntStream;
  * @param watched the columns of the fingerprints
  * @param spans the older rows, in the order of their values
  * @param newest the fingerprints of the rows above the last span
+ * @param values those of the same rows' values alone, which tell a new row from a changed one; none before release 0.8.0
  * @param crowd if many rows have the last span's bound: for each of some cells, the number and the sum of the
  *     fingerprints that fall into it
  */
-public record Census(List<String> watched, List<Span> spans, List<Integer> newest, List<Integer> crowd) {
-    public static final Census EMPTY = new Census(List.of(), List.of(), List.of(), List.of());
+public record Census(
+        List<String> watched, List<Span> spans, List<Integer> newest, List<Integer> values, List<Integer> crowd) {
+    public static final Census EMPTY = new Census(List.of(), List.of(), List.of(), List.of(), List.of());
 
     private static final int MAX_NEWEST = 1_000;
     private static final int MAX_SPANS = 16;
@@ -44,21 +46,38 @@ public record Census(List<String> watched, List<Span> spans, List<Integer> newes
         Clause recent = behind.and(above(key, spans));
         if (!ties.canHash()) {
             int rows = (int) Math.min(Integer.MAX_VALUE, key.relation().count(recent));
-            return new Census(List.of(), counted, Collections.nCopies(rows, 0), List.of());
+            return new Census(List.of(), counted, Collections.nCopies(rows, 0), values(key, recent), List.of());
         }
         return new Census(
                 watched,
                 counted,
                 ties.fingerprints(key, recent),
+                values(key, recent),
                 crowd.isEmpty() ? crowd : cells(ties.fingerprints(key, atLastBound(key, spans))));
     }
 
-    /** The least number of rows that have appeared or changed since an earlier census of the same spans. */
-    public long strangers(Census earlier) {
-        long inSpans = 0;
+    private static List<Integer> values(Key key, Clause rows) throws SQLException {
+        return new Ties(key.relation(), List.of()).fingerprints(key, rows);
+    }
+
+    /** The least number of rows that have appeared since an earlier census of the same spans. */
+    public long appeared(Census earlier) {
+        int unknown = Ties.without(values, earlier.values).size();
+        // If no value is known, the earlier census has none, or the column's type has changed.
+        return grownSpans(earlier)
+                + (unknown < values.size() ? unknown : Math.max(0, newest.size() - earlier.newest.size()));
+    }
+
+    private long grownSpans(Census earlier) {
+        long rows = 0;
         for (int i = 0; i < spans.size(); i++) {
-            inSpans += Math.max(0, spans.get(i).rows() - earlier.spans.get(i).rows());
+            rows += Math.max(0, spans.get(i).rows() - earlier.spans.get(i).rows());
         }
+        return rows;
+    }
+
+    /** The same for the rows that have appeared or changed. */
+    public long strangers(Census earlier) {
         long inCrowd = 0;
         for (int cell = 0; cell < crowd.size(); cell += 2) {
             int more = crowd.get(cell) - earlier.crowd.get(cell);
@@ -68,7 +87,7 @@ public record Census(List<String> watched, List<Span> spans, List<Integer> newes
         long inNewest = watched.isEmpty()
                 ? Math.max(0, newest.size() - earlier.newest.size())
                 : Ties.without(newest, earlier.newest).size();
-        return Math.max(inSpans, inCrowd) + inNewest;
+        return Math.max(grownSpans(earlier), inCrowd) + inNewest;
     }
 
     /** The census for a later position, whose rows {@code behind} include this one's. */
@@ -94,6 +113,7 @@ public record Census(List<String> watched, List<Span> spans, List<Integer> newes
                 ties.identity(),
                 all,
                 ties.fingerprints(key, behind.and(above(key, all))),
+                values(key, behind.and(above(key, all))),
                 tied > CELLS && tied <= MAX_CROWD ? cells(ties.fingerprints(key, atLastBound(key, all))) : List.of());
     }
 

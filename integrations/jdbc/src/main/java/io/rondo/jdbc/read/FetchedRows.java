@@ -69,7 +69,7 @@ record FetchedRows(Clause sql, List<SourceColumn> columns) implements RowStream.
 
         @Override
         public void close() throws SQLException {
-            if (!ended && Reading.of(session.dialect()).drainsQueries()) {
+            if (!ended && !session.lent() && Reading.of(session.dialect()).drainsQueries()) {
                 session.connection().abort(Runnable::run);
             } else {
                 rows.close();

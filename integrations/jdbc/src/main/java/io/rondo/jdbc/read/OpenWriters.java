@@ -1,7 +1,6 @@
 package io.rondo.jdbc.read;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.engine.recorded.Advice;
 import io.rondo.jdbc.connection.Database;
 import io.rondo.jdbc.connection.Outage;
@@ -62,12 +61,6 @@ public record OpenWriters(
     public List<String> awaitBriefly(Callable<List<String>> open) throws Exception {
         return await(
                 Collections.min(List.of(database.limits().writerWait(), Database.Limits.DEFAULT.writerWait())), open);
-    }
-
-    public void tellOfStandby() {
-        Connectors.notice(
-                database.url() + " seems to be a standby, which does not show all open transactions of its primary."
-                        + " An incremental run can miss the rows that these commit later. Read from the primary, or check a mirror with bin/copy --compare.");
     }
 
     public static IllegalPlan refusal(String open, String advice) {

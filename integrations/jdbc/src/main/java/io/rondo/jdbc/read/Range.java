@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param number its place among the ranges of its source
  * @param rows about how many there are
- * @param snapshot the id of the snapshot to read, or the empty string
+ * @param snapshot what to read them in, as {@link JobSnapshots#forSplits} names it
  */
 public record Range(int number, Clause where, long rows, Order order, String snapshot, Optional<Edges> edges) {
     /** The assumed size of a row. */

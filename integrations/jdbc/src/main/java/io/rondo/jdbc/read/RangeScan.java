@@ -1,11 +1,14 @@
 package io.rondo.jdbc.read;
 
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.planned.io.HeldResources;
 import io.rondo.jdbc.connection.Database;
+import io.rondo.jdbc.connection.Moment;
 import io.rondo.jdbc.connection.Session;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -16,6 +19,15 @@ public record RangeScan(Database database, String table, Range range) {
 
     public interface Selection {
         RowStream.Query of(Relation relation) throws SQLException;
+    }
+
+    /** The planner reads only samples, and a lent transaction might have to fetch the rest of their rows. */
+    Optional<Moment> moment() {
+        return HeldResources.plan().isPresent()
+                        && database.limits().connections() > 1
+                        && Reading.of(database.dialect()).drainsQueries()
+                ? Optional.empty()
+                : Moment.find(database, range.snapshot(), table);
     }
 
     public RowStream.Begun begin(Session session, Selection selection) throws SQLException {
@@ -32,12 +44,15 @@ public record RangeScan(Database database, String table, Range range) {
         relation.reading()
                 .checkRewrites(relation.session(), inSnapshot); // a function locks its tables only when it runs
         boolean lost = empty && hasLostRows(relation);
-        relation.reading().checkHiddenRowsAgain(relation, lost);
+        lost &= !relation.reading().checkHiddenRowsAgain(relation, lost);
         if (lost
                 && (!inSnapshot
                         || relation.catalog().isTable(relation))) { // a query's rows may also depend on the clock
             throw new ConnectorRefusal("All rows that this task was to read have gone since the job was submitted, as"
                     + " when a table is truncated for a reload. Run the job again.");
+        }
+        if (!inSnapshot) {
+            relation.reading().requireUnchanged(relation, range);
         }
     }
 

@@ -8,8 +8,13 @@ import io.rondo.jdbc.connection.Database;
 import io.rondo.jdbc.connection.Dialect;
 import io.rondo.jdbc.connection.Link;
 import io.rondo.jdbc.connection.Session;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** How one kind of database is queried. This class itself keeps to standard SQL, which any driver may read. Immutable. */
 public class Reading {
@@ -99,7 +104,7 @@ public class Reading {
      * Begins a transaction for reading. Its settings end with it, so none stays on a pooled connection. Returns whether
      * it sees the snapshot; one that the program has named must still be there.
      *
-     * @param snapshot its id, or the empty string
+     * @param snapshot its id or what a split has of it, or the empty string
      */
     public boolean begin(Session session, Database database, String snapshot) throws SQLException {
         session.rollBack();
@@ -123,20 +128,42 @@ public class Reading {
      */
     public void checkRewrites(Session session, boolean shared) throws SQLException {}
 
-    /**
-     * Warns of rows that a queried relation may hide from the user.
-     *
-     * @param empty whether it has shown none, which is refused if the reason may be another than that it has none
-     */
-    public void checkHiddenRows(Relation relation, boolean empty) throws SQLException {}
+    /** Refuses a queried relation that may hide rows from the user. */
+    public void checkHiddenRows(Relation relation) throws SQLException {}
 
-    /** The same in a task, which says nothing new unless the rules have changed since the submission. */
-    public void checkHiddenRowsAgain(Relation relation, boolean emptied) throws SQLException {}
+    /**
+     * The same in a task, which finds nothing new unless the rules have changed since the submission.
+     *
+     * @return whether rows are hidden, which the user has accepted
+     */
+    public boolean checkHiddenRowsAgain(Relation relation, boolean emptied) throws SQLException {
+        return false;
+    }
+
+    /** Refuses rows that were read outside the job's snapshot, if they show that they are not the snapshot's. */
+    public void requireUnchanged(Relation relation, Range range) throws SQLException {}
 
     /** Fails so that a {@link Link} tries again if an empty relation is being reloaded. May end the session's transaction. */
     public void requireNoLoad(Relation empty) throws SQLException {}
 
     // Increments
+
+    /** Whether the server replays the changes of another, and so does not show all open transactions. */
+    public boolean isStandby(Session session) throws SQLException {
+        return false;
+    }
+
+    /** The catalog and the schema in which a queried relation's names were looked up. A URL may choose them by parameters. */
+    public String placeOf(Relation relation) throws SQLException {
+        Connection connection = relation.session().connection();
+        try {
+            return Stream.of(connection.getCatalog(), connection.getSchema())
+                    .filter(Objects::nonNull)
+                    .collect(Collectors.joining("."));
+        } catch (SQLFeatureNotSupportedException | AbstractMethodError oldDriver) {
+            return Objects.toString(connection.getCatalog(), "");
+        }
+    }
 
     /**
      * Waits for the {@link OpenWriters}, and throws an {@link IllegalPlan} if a writer of the table stays open. May end the

@@ -54,9 +54,9 @@ public final class RowStream implements Closeable {
     private long hashOfGiven;
 
     /** @param beginning starts a transaction, and returns the query to run in it */
-    public RowStream(Database database, Link.Work<Begun> beginning) {
-        this.database = database;
-        this.link = new Link(database, this::spoolRest);
+    public RowStream(RangeScan scan, Link.Work<Begun> beginning) {
+        this.database = scan.database();
+        this.link = new Link(database, this::spoolRest).at(scan.moment());
         this.beginning = beginning;
     }
 

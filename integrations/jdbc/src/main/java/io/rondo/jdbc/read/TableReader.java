@@ -49,7 +49,7 @@ public final class TableReader<R> implements RecordReader<Long, R>, RejectingSou
         this.values = new Object[type.fields().size()];
         this.seen = Ties.counted(range.edges().map(Range.Edges::seen).orElse(List.of()));
         this.taken = Ties.counted(range.edges().map(Range.Edges::taken).orElse(List.of()));
-        this.rows = new RowStream(scan.database(), session -> scan.begin(session, this::query));
+        this.rows = new RowStream(scan, session -> scan.begin(session, this::query));
         rows.open();
         this.row = new Object[fetched.size()];
     }

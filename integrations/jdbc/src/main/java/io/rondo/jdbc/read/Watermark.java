@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  * @param hashed the columns of the hashes; none in a position of release 0.3.0
  * @param census of the passed rows; empty in such a position
  * @param versions of the rows that are seen; none in such a position
+ * @param place tells the table's schema and catalog; empty before release 0.8.0, and for a value that a user has set
  */
 public record Watermark(
         String value,
@@ -32,14 +34,15 @@ public record Watermark(
         long passed,
         List<String> hashed,
         Optional<Census> census,
-        Versions versions) {
+        Versions versions,
+        String place) {
     /** The text for a table of which nothing has been read. */
     public static final String NONE = "none";
 
     private static final String ALL = "all";
     private static final Pattern TEXT = Pattern.compile("(?s)up to (\\w+:.*); passed=(\\d{1,18}); seen=(all|[0-9a-f,]*)"
             + "(?:; hashed=([^;]+); watched=([^;]+); spans=([^;]*); newest=([^;]*); crowd=([^;]*)"
-            + "; keys=([0-9a-f,]*); versions=([0-9a-f,]*))?");
+            + "; keys=([0-9a-f,]*); versions=([0-9a-f,]*)(?:; values=([^;]*); place=([^;]*))?)?");
 
     /** Empty for any text but {@link #text}. */
     public static Optional<Watermark> parse(String text) {
@@ -60,9 +63,11 @@ public record Watermark(
                                 items(parts.group(5), Watermark::decoded),
                                 items(parts.group(6), Watermark::span),
                                 ints(parts.group(7)),
+                                ints(Objects.toString(parts.group(11), "")),
                                 ints(parts.group(8))))
                         : Optional.empty(),
-                hasCensus ? new Versions(hashes(parts.group(9)), hashes(parts.group(10))) : Versions.NONE));
+                hasCensus ? new Versions(hashes(parts.group(9)), hashes(parts.group(10))) : Versions.NONE,
+                decoded(Objects.toString(parts.group(12), ""))));
     }
 
     public String text() {
@@ -72,7 +77,8 @@ public record Watermark(
                                 + list(rows.watched(), Watermark::encoded) + "; spans="
                                 + list(rows.spans(), span -> span.rows() + ":" + encoded(span.bound())) + "; newest="
                                 + base64(rows.newest()) + "; crowd=" + base64(rows.crowd()) + "; keys="
-                                + hex(versions.keys()) + "; versions=" + hex(versions.rows()))
+                                + hex(versions.keys()) + "; versions=" + hex(versions.rows()) + "; values="
+                                + base64(rows.values()) + "; place=" + encoded(place))
                         .orElse("");
     }
 
@@ -117,7 +123,7 @@ public record Watermark(
     }
 
     public Watermark withSeen(Optional<List<Long>> hashes) {
-        return new Watermark(value, hashes, passed, hashed, census, versions);
+        return new Watermark(value, hashes, passed, hashed, census, versions, place);
     }
 
     public Clause at(Key key) {

@@ -13,6 +13,22 @@ public enum Finding {
     CLOSES_STATIC_FIELD,
     /** A step has a thread that may emit. If it does, the job fails in any case. */
     EMITTED_ELSEWHERE,
+    /** Files that belong to an input are gone, or its {@code _SUCCESS} does not list them. */
+    FILES_NOT_READ,
+    /** Row-level security applies to a table that the job reads. */
+    HIDDEN_ROWS,
+    /** The other side of a join, or a lookup, has only its new rows. */
+    INCREMENTAL_JOIN,
+    /** A position was stored for a table of another schema or catalog. */
+    POSITION_OF_OTHER_SCHEMA,
+    /** An incremental input is a standby, which does not show the open transactions of its primary. */
+    READS_STANDBY,
+    /** A table has got rows that its position has passed. */
+    ROWS_BELOW_POSITION,
+    /** Rows that have the position's value would be added to an output again. */
+    ROWS_READ_TWICE,
+    /** A table has changed during the job, and no snapshot hides that. */
+    SOURCE_CHANGED,
     /** All rows of an input, or all for a table, are rejects. */
     INPUT_ALL_BAD,
     /** A result depends on state of which several tasks would each have a part. */

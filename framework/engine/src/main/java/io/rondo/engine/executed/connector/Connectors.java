@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.connector;
 
+import io.rondo.base.error.Finding;
 import io.rondo.base.integration.Integrations;
 import io.rondo.base.lifecycle.BoundedWait;
 import io.rondo.base.log.Warnings;
@@ -45,6 +46,11 @@ public final class Connectors {
     /** As {@link Json#quoteForUtf8}. */
     public static String jsonString(String text) {
         return Json.quoteForUtf8(text);
+    }
+
+    /** As {@link Warnings#refuse}, with the code of a {@link Finding}. */
+    public static void refuse(String code, String message) {
+        Warnings.refuse(Finding.withCode(code).orElseThrow(), message);
     }
 
     /** Tells the user of something that fails the job only under {@code --fail-on-warning}. */

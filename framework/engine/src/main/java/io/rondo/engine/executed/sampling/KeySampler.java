@@ -151,7 +151,7 @@ public final class KeySampler {
                 first.emit(reader.key(), reader.value());
             }
         } catch (ConnectorFailure e) {
-            throw RondoException.user("input-unreadable", "Cannot read " + e.getMessage());
+            throw e.finding().orElseGet(() -> RondoException.user("input-unreadable", "Cannot read " + e.getMessage()));
         } catch (UnreadableInput e) {
             throw RondoException.user(
                     "input-unreadable", "The input " + reader.input() + " cannot be read: " + e.getMessage());

@@ -1,7 +1,10 @@
 package io.rondo.engine.planned.io;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.base.error.Finding;
+import io.rondo.base.error.RondoException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** Carries what a source or a sink has thrown, so that an engine can tell it from its own failures. */
@@ -27,6 +30,14 @@ public final class ConnectorFailure extends RuntimeException {
     /** The name of the source or sink. */
     public String connector() {
         return connector;
+    }
+
+    /** The error of a {@link Finding} that the job has not accepted, if that is the failure. */
+    public Optional<RondoException> finding() {
+        return getCause() instanceof RondoException known
+                        && Finding.withCode(known.code()).isPresent()
+                ? Optional.of(known)
+                : Optional.empty();
     }
 
     /** Whether it says that the job cannot run. */

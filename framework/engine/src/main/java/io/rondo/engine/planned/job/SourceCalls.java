@@ -28,7 +28,8 @@ public final class SourceCalls {
         try (files) {
             return question.get();
         } catch (ConnectorFailure e) {
-            throw RondoException.user("input-unreadable", "Cannot read " + e.getMessage(), e);
+            throw e.finding()
+                    .orElseGet(() -> RondoException.user("input-unreadable", "Cannot read " + e.getMessage(), e));
         } catch (LinkageError e) {
             throw RondoException.user(
                     "input-unreadable",

@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.listing;
 
+import io.rondo.base.error.Finding;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.ShellWords;
@@ -103,23 +104,30 @@ final class BucketOutputs {
         }
     }
 
-    /** Leaves out the listed files that lie in an output and are no part of it, and warns of them. */
+    /** Leaves out the listed files that lie in an output and are no part of it. While a job holds the output, they may be on their way in or out. */
     List<Found> whole(List<Found> files) throws IOException {
         List<Found> kept = new ArrayList<>();
         List<String> others = new ArrayList<>();
         for (Found found : files) {
             String uri = found.file().uri();
             Optional<BucketTree> tree = listings.treeWith(uri);
-            if (tree.isEmpty() || counts(uri, around(tree.get(), uri))) {
+            List<Output> around = tree.isEmpty() ? List.of() : around(tree.get(), uri);
+            if (counts(uri, around)) {
                 kept.add(found);
-            } else {
+            } else if (around.stream().noneMatch(Output::reserved)) {
                 others.add(uri);
+            } else if (!BucketLayout.isNamedAfterJob(uri)) {
+                Warnings.give("Not read, since a job is writing its output, whose _SUCCESS does not list it: " + uri);
             }
         }
         requireAllListed();
         if (!others.isEmpty()) {
-            Warnings.give("Not read, since the _SUCCESS of the output does not list it: " + others.get(0)
-                    + (others.size() > 1 ? ", and " + (others.size() - 1) + " more" : ""));
+            Warnings.refuse(
+                    Finding.FILES_NOT_READ,
+                    "The job would leave out " + others.get(0)
+                            + (others.size() > 1 ? " and " + (others.size() - 1) + " more" : "")
+                            + ", which the _SUCCESS of its output does not list. Move such files to a directory of their"
+                            + " own, or remove _SUCCESS to read all that is there.");
         }
         return kept;
     }
@@ -291,11 +299,12 @@ final class BucketOutputs {
             throw notWhole(output, lost.get());
         }
         deleted.stream()
-                .filter(ofEarlier)
+                .filter(path -> followed || ofEarlier.test(path))
                 .filter(path -> output.files().orElseThrow().get(path).length() > 0)
                 .forEach(path -> expired.add(output.uri() + "/" + path));
-        lost.ifPresent(path -> Warnings.give(
-                "Not read, since it was deleted after the last job had written it: " + output.uri() + "/" + path));
+        lost.filter(path -> !followed)
+                .ifPresent(path -> Warnings.give("Not read, since it was deleted after the last job had written it: "
+                        + output.uri() + "/" + path));
     }
 
     Set<String> expired() {

@@ -1,7 +1,6 @@
 package io.rondo.engine.planned.listing;
 
 import io.rondo.base.error.RondoException;
-import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.data.storage.Storage.Entry;
 import io.rondo.engine.planned.listing.InputFiles.Found;
@@ -17,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Warns of an input directory that certainly has files which its writer would not read: replaced, deleted or never committed.
- * Such directories are often whole, so they are not refused as {@link TableDirectories} are.
+ * Refuses an input directory that certainly has files which its writer would not read: replaced, deleted or never committed.
+ * Such directories are often whole, so unlike {@link TableDirectories} they are read if nothing shows that.
  */
 final class DeadFiles {
     /** Hive pads its write ids to seven digits. A base has the rows of all writes up to its id. */
@@ -48,7 +47,7 @@ final class DeadFiles {
     }
 
     /** @param files all that will be read below the directory */
-    void warn(Found directory, List<Found> files) throws IOException {
+    void requireNone(Found directory, List<Found> files) throws IOException {
         Storage storage = directory.storage();
         List<Entry> children = listings.list(storage, directory.file());
         List<String> names = children.stream().map(storage::name).toList();
@@ -56,9 +55,13 @@ final class DeadFiles {
         if (names.contains(SPARK_LOG)) {
             finding = finding.or(() -> inSparkStream(storage, children.get(names.indexOf(SPARK_LOG)), files));
         }
-        finding.ifPresent(text -> Warnings.give("The input " + directory.file().uri() + " " + text
-                + ". Rondo reads all its files, so the job gets rows that are not the table's. Export the table, or name"
-                + " only its live files."));
+        if (finding.isPresent()) {
+            throw RondoException.user(
+                    "input-is-table",
+                    "The input " + directory.file().uri() + " " + finding.get()
+                            + ". The job would get rows that are not the table's. Export the table, or name only its"
+                            + " live files. A pattern such as DIRECTORY/* reads them all.");
+        }
     }
 
     private static Optional<String> inHive(List<String> names) {

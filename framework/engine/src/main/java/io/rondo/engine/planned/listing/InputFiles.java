@@ -201,7 +201,7 @@ public final class InputFiles {
                 collect(new Found(found.storage(), child), way, files);
             }
         }
-        new DeadFiles(listings).warn(found, files.subList(first, files.size()));
+        new DeadFiles(listings).requireNone(found, files.subList(first, files.size()));
     }
 
     /** Names that Hadoop's input formats skip, and the lock file that Excel keeps beside an open workbook. */

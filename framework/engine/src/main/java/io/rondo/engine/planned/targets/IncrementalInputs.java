@@ -2,7 +2,10 @@ package io.rondo.engine.planned.targets;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
+import io.rondo.api.SaveMode;
 import io.rondo.api.io.IncrementalSource;
+import io.rondo.base.error.Finding;
+import io.rondo.base.log.Warnings;
 import io.rondo.engine.planned.stage.ShownSteps;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
@@ -28,14 +31,14 @@ final class IncrementalInputs {
     static SortedMap<Integer, String> of(JobPlan plan, String option) {
         SortedMap<Integer, String> positions = new TreeMap<>();
         BitSet chosen = option.isEmpty() ? new BitSet() : mainInputs(plan);
-        boolean used = false;
+        BitSet unasked = new BitSet();
         for (int input = 0; input < plan.inputs().size(); input++) {
             Optional<String> own = ownPosition(plan.inputs().get(input));
             if (own.isPresent()) {
                 positions.put(input, own.get());
             } else if (chosen.get(input) && plan.inputs().get(input).files().isPresent()) {
                 positions.put(input, option);
-                used = true;
+                unasked.set(input);
             }
         }
         boolean skimmed = ShownSteps.of(plan).keySet().stream()
@@ -45,14 +48,28 @@ final class IncrementalInputs {
             throw new IllegalPlan("The program only shows rows, and would count all of its incremental input as read."
                     + " Leave out incremental while you look, or write its rows too.");
         }
-        if (!option.isEmpty() && !used) {
+        if (!option.isEmpty() && unasked.isEmpty()) {
             throw new IllegalPlan("--incremental would have no effect: "
                     + (positions.isEmpty()
                             ? "the program reads no files, except for lookups or the other side of a join"
                             : "the program names the positions of its inputs itself")
                     + ". Leave it out.");
         }
+        if (!positions.isEmpty()) {
+            new Routes(plan, positions.keySet(), SaveMode.APPEND)
+                    .partialSide(unasked)
+                    .ifPresent(input -> refusePartialSide(plan.inputs().get(input)));
+        }
         return positions;
+    }
+
+    private static void refusePartialSide(InputPlan<?, ?> input) {
+        Warnings.refuse(
+                Finding.INCREMENTAL_JOIN,
+                input.origin().name()
+                        + " is incremental, so a join or a lookup would get only its new rows, and rows whose"
+                        + " partners came in an earlier run would find none. Read it a second time for that step, without"
+                        + " a position; that leaves the job's position as it is.");
     }
 
     private static Optional<String> ownPosition(InputPlan<?, ?> input) {

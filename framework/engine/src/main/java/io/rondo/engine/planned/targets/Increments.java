@@ -343,9 +343,12 @@ final class Increments {
                     listed.files(),
                     consumed,
                     marks ? NewFiles.Changed.SKIP : NewFiles.Changed.valueOf(policy.toUpperCase(Locale.ROOT)),
-                    new Uploads(input.paths(), minAge(), Instant.now()),
+                    new Uploads(
+                            input.paths(), minAge(), !settings.containsKey(SettingKey.MIN_AGE.key()), Instant.now()),
                     path);
-            found.pass(new TreeSet<>(listed.expired()), consumed, last.exists() && !marks);
+            if (found.pass(new TreeSet<>(listed.expired()), consumed, last.exists() && !marks)) {
+                overdue.add(move.uri());
+            }
             numbers.forEach(number -> files.put(number, found.files()));
             if (!marks) {
                 List<Input<?, ?>> reads = numbers.stream()
@@ -398,7 +401,7 @@ final class Increments {
         String option = settings.getOrDefault(SettingKey.INCREMENTAL.key(), "");
         String whole = option.isEmpty() ? "" : wholeInputs();
         if (!whole.isEmpty()) { // the option has guessed which side is which, so a mistake must show
-            Warnings.give("Read whole in each run, as a lookup, the other side of a join or a source: " + whole);
+            Warnings.notice("Read whole in each run, as a lookup, the other side of a join or a source: " + whole);
         }
         if (files.isEmpty() && !minAge().isZero()) {
             Warnings.give("--min-age has no effect: the job has no incremental input of files.");

@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.targets;
 
+import io.rondo.base.error.Finding;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.Quantities;
@@ -94,16 +95,20 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, List<String> wai
      * Counts deleted files as read, so that each is reported only until a run commits.
      *
      * @param warns false if the reader begins only now, and so has missed nothing
+     * @return whether the user has accepted that files were missed
      */
-    void pass(Set<String> deleted, ConsumedFiles consumed, boolean warns) {
+    boolean pass(Set<String> deleted, ConsumedFiles consumed, boolean warns) {
         List<String> missed =
                 deleted.stream().filter(uri -> consumed.find(uri).isEmpty()).toList();
         deleted.forEach(uri -> next.add(uri, consumed.find(uri).orElse(new Version(0, "deleted"))));
         if (warns && !missed.isEmpty()) {
-            Warnings.give("Deleted before any run has read them: "
-                    + some(missed.stream().map(LocalStorage::readable).toList())
-                    + " Run the job more often, or keep its input for longer.");
+            Warnings.refuse(
+                    Finding.FILES_NOT_READ,
+                    "Deleted before any run has read them: "
+                            + some(missed.stream().map(LocalStorage::readable).toList())
+                            + " Restore them, and keep the input for longer.");
         }
+        return warns && !missed.isEmpty();
     }
 
     /** A file that was moved, linked or copied with its time has a new name, and its rows would count twice. */

@@ -119,7 +119,7 @@ public final class PositionEdit {
                 list(parts(owner), last.exists()),
                 last.files().getOrDefault(owner, new ConsumedFiles()),
                 NewFiles.Changed.SKIP,
-                new Uploads(parts(owner), Duration.ZERO, Instant.now()),
+                new Uploads(parts(owner), Duration.ZERO, false, Instant.now()),
                 LocalStorage.readable(uri));
         next.files().put(owner, found.next());
         changes.add(found.marked(owner));

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -31,6 +32,7 @@ final class Routes {
     private final SaveMode mode;
     private final BitSet incremental = new BitSet();
     private final List<End> ends = new ArrayList<>();
+    private final List<Origins> byStep = new ArrayList<>();
 
     /**
      * The inputs of a step's records, by their numbers.
@@ -53,7 +55,6 @@ final class Routes {
         this.plan = plan;
         this.mode = mode;
         incrementalInputs.forEach(incremental::set);
-        List<Origins> byStep = new ArrayList<>();
         for (Step step : plan.steps()) {
             Origins origins = originsOf(step, byStep);
             byStep.add(origins);
@@ -129,6 +130,39 @@ final class Routes {
 
     private Stream<End> endsOf(int input) {
         return ends.stream().filter(end -> end.origins.all.get(input));
+    }
+
+    /**
+     * An incremental input whose earlier rows a join or a lookup would miss. An input that meets a summary of itself does not count,
+     * since all totals cover one run.
+     *
+     * @param unasked the inputs that an option has made incremental, where the program expects all rows
+     */
+    OptionalInt partialSide(BitSet unasked) {
+        for (Step step : plan.steps()) {
+            List<Integer> own = new ArrayList<>(step.inputs());
+            List<Integer> others = new ArrayList<>(step.lookups());
+            if (step.action() instanceof Action.Join join) {
+                others.add(own.remove(join.rightInput()));
+            }
+            BitSet main = new BitSet();
+            own.forEach(id -> main.or(byStep.get(id).all));
+            for (int id : others) {
+                Origins other = byStep.get(id);
+                OptionalInt partial = other.all.stream()
+                        .filter(incremental::get)
+                        .filter(input -> main.get(input)
+                                ? unasked.get(input)
+                                        && !other.combined.get(input)
+                                        && step.action() instanceof Action.Join
+                                : unasked.get(input) || main.intersects(incremental))
+                        .findFirst();
+                if (partial.isPresent()) {
+                    return partial;
+                }
+            }
+        }
+        return OptionalInt.empty();
     }
 
     /** The tables that keep an input's rows from run to run. */

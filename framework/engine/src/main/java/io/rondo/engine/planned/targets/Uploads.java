@@ -1,14 +1,23 @@
 package io.rondo.engine.planned.targets;
 
+import io.rondo.api.io.InputFile;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.data.storage.Storage.Entry;
 import io.rondo.engine.planned.listing.InputFiles.Found;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Tells which files of an incremental input may still be growing, by their names, their ages and their writers. */
+/** Tells which files of an incremental input may still be growing, by their names, their ages, their ends and their writers. */
 final class Uploads {
     /** How {@code hadoop fs -put}, WinSCP, rclone, Flume, gsutil, browsers and others end a name until the file is whole. */
     private static final List<String> SUFFIXES = List.of(
@@ -27,12 +36,22 @@ final class Uploads {
     /** No upload stands still for so long, and no clock is so far ahead. */
     private static final Duration OVERDUE = Duration.ofDays(1);
 
+    /** A sender that has paused for so long within a line is taken to have finished. */
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+
+    private static final int TAIL_BYTES = 256;
+
     private final List<String> suffixes;
     private final Duration minAge;
+    private final boolean awaitsLineEnds;
     private final Instant now;
 
-    /** @param paths as the program gives them; one that ends in such a suffix asks for these files */
-    Uploads(List<String> paths, Duration minAge, Instant now) {
+    /**
+     * @param paths as the program gives them; one that ends in such a suffix asks for these files
+     * @param awaitsLineEnds false if the user has said by their age which files are whole
+     */
+    Uploads(List<String> paths, Duration minAge, boolean awaitsLineEnds, Instant now) {
+        this.awaitsLineEnds = awaitsLineEnds;
         this.suffixes = SUFFIXES.stream()
                 .filter(suffix -> paths.stream().noneMatch(path -> asksFor(path, suffix)))
                 .toList();
@@ -54,7 +73,49 @@ final class Uploads {
     }
 
     boolean mayGrow(Found found) {
-        return found.storage().isBeingWritten(found.file()) || isTooYoung(found.file());
+        return found.storage().isBeingWritten(found.file()) || isTooYoung(found.file()) || endsWithinLine(found);
+    }
+
+    /** Whether a file on a disk has just been written, and is text whose last line has no end. */
+    private boolean endsWithinLine(Found found) {
+        Entry file = found.file();
+        if (!awaitsLineEnds
+                || !file.uri().startsWith("file:")
+                || file.length() == 0
+                || age(file).abs().compareTo(LONGEST_PAUSE) >= 0) {
+            return false;
+        }
+        byte[] tail = new byte[(int) Math.min(TAIL_BYTES, file.length())];
+        try (InputFile content = found.storage().open(file.whole(Optional.empty()))) {
+            Storage.readFully(file, content, file.length() - tail.length, tail);
+        } catch (IOException | RondoException e) {
+            return false; // the task that reads the file says what is wrong with it
+        }
+        // JSON or XML that is cut after a bracket has whole rows, or fails its reader. So does a file that is no text.
+        if ("\n\r}]>".indexOf(tail[tail.length - 1]) >= 0 || !isText(tail) || isRenamed(file)) {
+            return false;
+        }
+        Warnings.notice(
+                LocalStorage.readable(file.uri()) + " has just been written, and its last line has no end. It is"
+                        + " left for a run that starts a minute later. If such files are whole, give --min-age 0s.");
+        return true;
+    }
+
+    /** A careful sender gives a file its name after the last write, which changes only the time of its inode. */
+    private static boolean isRenamed(Entry file) {
+        try {
+            Map<String, Object> times =
+                    Files.readAttributes(LocalStorage.path(file.uri()), "unix:ctime,lastModifiedTime");
+            return !times.get("ctime").equals(times.get("lastModifiedTime"));
+        } catch (IOException | UnsupportedOperationException unknown) {
+            return false;
+        }
+    }
+
+    private static boolean isText(byte[] bytes) {
+        return IntStream.range(0, bytes.length)
+                .map(i -> bytes[i])
+                .noneMatch(code -> code >= 0 && code < ' ' && !Character.isWhitespace(code));
     }
 
     private boolean isTooYoung(Entry file) {

@@ -215,19 +215,22 @@ class InputFilesTest {
         "base_0000002 delta_0000003_0000003_0000 delta_0000003_0000003_0001 delta_0000004_0000006,",
         "base_1 base_2 delta_1_2 base_202401 base_202402,"
     })
-    void aTableOfHiveIsReadWithAWarningIfSomeFilesAreDead(String directories, String finding) throws IOException {
+    void aTableOfHiveIsRefusedIfSomeFilesAreDead(String directories, String finding) throws IOException {
         for (String name : directories.split(" ")) {
             create("t/day=1/" + name + "/000000_0");
         }
 
-        List<String> warnings = warningsOfReading("t", directories.split(" ").length);
-
-        assertEquals(finding == null ? 0 : 1, warnings.size(), warnings::toString);
-        warnings.forEach(text -> assertTrue(text.contains("of Hive, in which " + finding), text));
+        if (finding == null) {
+            assertReadsAll(directories.split(" ").length);
+        } else {
+            assertRefusedAsTable("of Hive, in which " + finding);
+        }
+        assertEquals(
+                directories.split(" ").length, files(directory + "/t/day=1/*").size());
     }
 
     @Test
-    void aStreamOfSparkIsReadWithAWarningIfItsLogLacksAFile() throws IOException {
+    void aStreamOfSparkIsRefusedIfItsLogLacksAFile() throws IOException {
         for (String file : List.of("a", "b", "day=1/c")) {
             create("t/" + file + ".json");
         }
@@ -236,29 +239,34 @@ class InputFilesTest {
         Files.writeString(log.resolve("8"), "v1\n" + line.formatted("expired"));
         Files.writeString(log.resolve("9.compact"), "v1\n" + line.formatted("a") + line.formatted("b"));
         Files.writeString(log.resolve("10"), "v1\n" + line.formatted("day=1/c"));
-        assertEquals(List.of(), warningsOfReading("t", 3));
+        assertReadsAll(3);
 
         create("t/expired.json");
 
-        String warning = warningsOfReading("t", 4).get(0);
-        assertTrue(warning.contains("Spark, whose log _spark_metadata lacks expired.json"), warning);
+        assertRefusedAsTable("Spark, whose log _spark_metadata lacks expired.json");
     }
 
     @Test
-    void aTableOfDuckLakeIsReadWithAWarningIfRowsAreDeleted() throws IOException {
+    void aTableOfDuckLakeIsRefusedIfRowsAreDeleted() throws IOException {
         create("t/ducklake-01970e6c-1f0a-7c3b-9d2e-5a6b7c8d9e0f.parquet");
-        assertEquals(List.of(), warningsOfReading("t", 1));
+        assertReadsAll(1);
 
         create("t/ducklake-01970e6c-2f0a-7c3b-9d2e-5a6b7c8d9e0f-delete.parquet");
 
-        assertTrue(warningsOfReading("t", 2).get(0).contains("DuckLake"));
+        assertRefusedAsTable("DuckLake");
     }
 
-    private List<String> warningsOfReading(String path, int expectedFiles) throws IOException {
+    private void assertReadsAll(int expectedFiles) throws IOException {
         try (Warnings.Watch watch = Warnings.watch()) {
-            assertEquals(expectedFiles, files(directory + "/" + path).size());
-            return watch.given();
+            assertEquals(expectedFiles, files(directory + "/t").size());
+            assertEquals(List.of(), watch.given());
         }
+    }
+
+    private void assertRefusedAsTable(String finding) {
+        RondoException refused = assertThrows(RondoException.class, () -> files(directory + "/t"));
+        assertEquals("input-is-table", refused.code());
+        assertTrue(refused.getMessage().contains(finding), refused::getMessage);
     }
 
     @Test

@@ -1,5 +1,6 @@
-package io.rondo.engine.executed.connector;
+package io.rondo.engine.planned.io;
 
+import io.rondo.engine.recorded.graph.JobPlan;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,35 @@ public final class HeldResources implements AutoCloseable {
     private static final ThreadLocal<HeldResources> PLANNING = new ThreadLocal<>();
 
     private final Map<Object, Optional<? extends AutoCloseable>> held = new HashMap<>();
+
+    private final boolean tasksRunHere;
+
+    /** Null until the job is defined. For the planning thread. */
+    private JobPlan plan;
+
+    /** For a job whose tasks run in this process. */
+    public HeldResources() {
+        this(true);
+    }
+
+    public HeldResources(boolean tasksRunHere) {
+        this.tasksRunHere = tasksRunHere;
+    }
+
+    /** Tells the sources what else their job reads and writes. */
+    public static void defined(JobPlan plan) {
+        Optional.ofNullable(PLANNING.get()).ifPresent(job -> job.plan = plan);
+    }
+
+    /** That of the job that this thread plans. */
+    public static Optional<JobPlan> plan() {
+        return Optional.ofNullable(PLANNING.get()).map(job -> job.plan);
+    }
+
+    /** Whether this thread plans a job whose tasks can use an object of this process. */
+    public static boolean reachesTasks() {
+        return PLANNING.get() != null && PLANNING.get().tasksRunHere;
+    }
 
     /** Plans a job on this thread, and keeps what its sources hold. */
     public <T> T collect(Supplier<T> planning) {
