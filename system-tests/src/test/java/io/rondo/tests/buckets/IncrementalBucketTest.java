@@ -87,10 +87,12 @@ class IncrementalBucketTest {
                                 .filter(line -> line.contains("day"))
                                 .toList());
 
+                objects.put(bucket, "in/a", "wednesday\n");
                 Commands.run(0, append);
                 List<String> unread = objects.keys(bucket).stream()
                         .filter(key -> key.startsWith("days/part-"))
                         .toList();
+                objects.put(bucket, "in/a", "thursday\n");
                 Commands.run(0, append);
                 unread.forEach(key -> objects.delete(bucket, key));
                 String refused =

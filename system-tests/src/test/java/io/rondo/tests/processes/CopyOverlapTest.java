@@ -31,6 +31,9 @@ class CopyOverlapTest {
     /** Row 0 stays, since a table that is emptied during a run can fail that run as a truncation. */
     private static final String NEXT_DAY = "DELETE FROM t WHERE id = 1; INSERT INTO t VALUES (2, 2);";
 
+    /** Leaves no connection for a held transaction, so that the tasks see what changes after the job is planned. */
+    private static final String WITHOUT_MOMENT = "--connections 1";
+
     private final CompletableFuture<Void> released = new CompletableFuture<>();
     private final List<Process> processes = new ArrayList<>();
 
@@ -94,7 +97,7 @@ class CopyOverlapTest {
     @ValueSource(booleans = {false, true})
     void aRunThatRewritesATableForATypeDoesNotDropARowDeletedSinceItsSurvey(boolean hasRejects) throws Exception {
         mirrorIntoLakeAndChangeAType();
-        String options = "--run-id a" + (hasRejects ? " --rejects " + directory.resolve("bad") : "");
+        String options = WITHOUT_MOMENT + " --run-id a" + (hasRejects ? " --rejects " + directory.resolve("bad") : "");
         FutureTask<Integer> rewrite = heldAt(FaultPoint.RUN_PLACED, options);
         Clients.sqlite(source, "DELETE FROM t WHERE id = 1;");
 
@@ -110,7 +113,8 @@ class CopyOverlapTest {
     @Test
     void aRewriteDoesNotTakeARejectForADeletedRow() throws Exception {
         mirrorIntoLakeAndChangeAType();
-        FutureTask<Integer> rewrite = heldAt(FaultPoint.RUN_PLACED, "--run-id a --rejects " + directory.resolve("bad"));
+        FutureTask<Integer> rewrite =
+                heldAt(FaultPoint.RUN_PLACED, WITHOUT_MOMENT + " --run-id a --rejects " + directory.resolve("bad"));
         Clients.sqlite(source, "UPDATE t SET changed = 'no number' WHERE id = 1;");
 
         release();
