@@ -9,9 +9,16 @@ import io.rondo.engine.data.storage.Protection;
 import io.rondo.engine.data.storage.Protection.Loss;
 import io.rondo.engine.data.storage.Storage.Entry;
 import io.rondo.engine.data.storage.Usage;
+import io.rondo.engine.planned.listing.InputFiles;
+import io.rondo.jobmaster.client.protocol.SuccessFile;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,8 +79,66 @@ final class OutputProtection {
 
     /** Called just before the rename, so that what was set while the job ran counts too. */
     void passOn(String old, String replacement) throws IOException {
+        Set<Loss> lost = EnumSet.noneOf(Loss.class);
+        if (storage.stat(replacement).filter(Entry::directory).isPresent()) {
+            passOnWithin(old, replacement, lost);
+        }
         storage.protection().copyQuota(old, replacement);
-        Set<Loss> lost = storage.protection().copy(old, replacement);
+        lost.addAll(storage.protection().copy(old, replacement));
+        warnOf(lost);
+    }
+
+    /** For a job that replaces partitions, and keeps their directories. */
+    void passOnToPartitions(String replacement) throws IOException {
+        Set<Loss> lost = EnumSet.noneOf(Loss.class);
+        passOnWithin(destination, replacement, lost);
+        warnOf(lost);
+    }
+
+    /**
+     * Protects each new directory like the old one of its name. Any row of a partition may be in any of its new files, so they all
+     * become like the most closed of the old ones.
+     */
+    private void passOnWithin(String old, String replacement, Set<Loss> lost) throws IOException {
+        Map<String, Entry> before = new HashMap<>();
+        try {
+            storage.list(old).forEach(entry -> before.put(storage.name(entry), entry));
+        } catch (AccessDeniedException closed) {
+            return; // and so will the new directory be
+        }
+        Optional<Entry> closest = mostClosed(before);
+        for (Entry entry : storage.list(replacement)) {
+            String name = storage.name(entry);
+            Optional<Entry> model = entry.directory() || name.equals(SuccessFile.NAME)
+                    ? Optional.ofNullable(before.get(name)).filter(same -> same.directory() == entry.directory())
+                    : closest;
+            if (model.isPresent()) {
+                if (entry.directory()) {
+                    passOnWithin(model.get().uri(), entry.uri(), lost);
+                }
+                if (storage.protection().copy(model.get().uri(), entry.uri()).contains(Loss.GROUP_OR_MODE)) {
+                    lost.add(Loss.GROUP_OR_MODE);
+                }
+            }
+        }
+    }
+
+    private Optional<Entry> mostClosed(Map<String, Entry> entries) throws IOException {
+        Entry closest = null;
+        int least = Integer.MAX_VALUE;
+        for (Map.Entry<String, Entry> entry : new TreeMap<>(entries).entrySet()) {
+            if (!entry.getValue().directory() && !InputFiles.hidden(entry.getKey())) {
+                int openness = storage.protection().openness(entry.getValue().uri());
+                if (openness < least) {
+                    least = openness;
+                    closest = entry.getValue();
+                }
+            }
+        }
+        return Optional.ofNullable(closest);
+    }
+
+    private void warnOf(Set<Loss> lost) {
         if (lost.contains(Loss.OWNER)) {
             LOG.warn(
                     "The output {} cannot keep its owner, since only the superuser may set one. Check that its former"

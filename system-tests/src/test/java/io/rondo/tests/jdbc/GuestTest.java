@@ -284,6 +284,21 @@ class GuestTest {
     }
 
     @Test
+    void mariaDbStagesRowsInTheDatabaseOfTheirTable() throws Exception {
+        Schema open = databases.newSchema(Kind.MARIADB);
+        Schema closed = databases.newSchema(Kind.MARIADB);
+        closed.sql("CREATE TABLE t (id bigint)");
+        try (Job<Event> job = new Job<>(Jdbc.database(open.url()).table(closed.name() + ".t", Event.class))) {
+            String receipt = job.stage(List.of(new Event(3)));
+            assertEquals(List.of(), open.leftovers());
+            assertEquals(1, closed.leftovers().size());
+            job.prepare(receipt).publish();
+        }
+        assertEquals(List.of(), closed.leftovers());
+        assertEquals(List.of("3"), closed.sql("SELECT id FROM t"));
+    }
+
+    @Test
     void sqliteHasNoSchemaToGive() {
         assertThrows(IllegalPlan.class, () -> Jdbc.database("jdbc:sqlite:shop.db?rondoSchema=own"));
     }

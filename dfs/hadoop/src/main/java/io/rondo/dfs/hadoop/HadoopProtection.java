@@ -81,6 +81,13 @@ public final class HadoopProtection implements Protection {
         return HdfsRefusal.translate(() -> copy(new Path(model), new Path(entry), mode -> mode));
     }
 
+    @Override
+    public int openness(String file) throws IOException {
+        Path path = new Path(file);
+        FileStatus status = HdfsRefusal.translate(() -> systems.of(path).getFileStatus(path));
+        return Protection.openness(status.getPermission().toShort(), status.hasAcl());
+    }
+
     private Set<Loss> copy(Path model, Path entry, IntUnaryOperator rights) throws IOException {
         FileSystem system = systems.of(entry);
         FileStatus wanted = system.getFileStatus(model);

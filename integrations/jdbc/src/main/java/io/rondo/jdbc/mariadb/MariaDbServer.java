@@ -27,6 +27,7 @@ import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,6 +86,10 @@ final class MariaDbServer extends Server {
             " ON DUPLICATE KEY UPDATE id = id", " FOR UPDATE", "receipts", "?", TableMarker.Syntax.WEEK_AGO);
 
     private final boolean isMariaDb;
+
+    /** The SQL that names each staging table which has been found. */
+    private final Map<String, String> stagingTables = new HashMap<>();
+
     private String lock;
     private boolean hadSnapshotIsolation;
 
@@ -122,13 +127,16 @@ final class MariaDbServer extends Server {
         url.ownSchema().ifPresent(schema -> grants.add(Grants.statement(onOwnTables, quoted(schema) + ".*", user)));
         for (Map.Entry<String, List<String>> target : targets.entrySet()) {
             QualifiedName name = resolve(target.getKey());
+            if (url.ownSchema().isEmpty()) { // its rows are staged beside it
+                grants.add(Grants.statement(onOwnTables, quoted(name.schema()) + ".*", user));
+            }
             if (!name.schema().equals(home)) {
                 List<String> rights = new ArrayList<>(target.getValue());
                 rights.addAll(rights.contains("SELECT") ? List.of("CREATE") : List.of("SELECT", "CREATE"));
                 grants.add(Grants.statement(rights, quoted(name.schema()) + "." + quoted(name.table()), user));
             }
         }
-        return grants;
+        return grants.stream().distinct().toList();
     }
 
     /**
@@ -335,28 +343,51 @@ final class MariaDbServer extends Server {
         }
     }
 
-    /** Markers stay in the URL's database, so that one dump has them together with their rows. */
+    /** Where it has been created. Markers stay in the URL's database, so that one dump has them together with their rows. */
     @Override
     public String staging(String name) throws SQLException {
-        return url.ownSchema().isEmpty() || exists(name)
-                ? name
-                : quoted(url.ownSchema().get()) + "." + name;
+        if (!stagingTables.containsKey(name)) {
+            List<String> found = exists(name)
+                    ? List.of(name)
+                    : session
+                            .texts("SELECT table_schema FROM information_schema.tables WHERE table_name = ?", name)
+                            .stream()
+                            .map(schema -> quoted(schema) + "." + name)
+                            .toList();
+            if (found.isEmpty()) {
+                return name;
+            }
+            stagingTables.put(name, found.get(0));
+        }
+        return stagingTables.get(name);
     }
 
     @Override
     public void createStaging(String name, String table, String declarations) throws SQLException {
-        run("CREATE TABLE IF NOT EXISTS " + staging(name) + " (" + OWN_COLUMNS + ", " + declarations
-                + ") ENGINE = InnoDB");
+        createBeside(table, name, " (" + OWN_COLUMNS + ", " + declarations + ") ENGINE = InnoDB");
     }
 
     /** The outer join lets all columns be null. */
     @Override
     public void createStaging(String name, String table, List<String> columns, Optional<String> mark)
             throws SQLException {
-        run("CREATE TABLE IF NOT EXISTS " + staging(name) + " (" + OWN_COLUMNS
-                + mark.map(", "::concat).orElse("") + ") ENGINE = InnoDB SELECT "
-                + Load.each(columns, column -> "rondo_old." + column, ", ") + " FROM (SELECT 1) AS rondo_new LEFT JOIN "
-                + table + " AS rondo_old ON 1 = 0 LIMIT 0");
+        createBeside(
+                table,
+                name,
+                " (" + OWN_COLUMNS
+                        + mark.map(", "::concat).orElse("") + ") ENGINE = InnoDB SELECT "
+                        + Load.each(columns, column -> "rondo_old." + column, ", ")
+                        + " FROM (SELECT 1) AS rondo_new LEFT JOIN "
+                        + table + " AS rondo_old ON 1 = 0 LIMIT 0");
+    }
+
+    /** Only those who may read a whole database can read a new table there, and they can read the target too. */
+    private void createBeside(String table, String name, String definition) throws SQLException {
+        String schema = url.ownSchema().isPresent()
+                ? url.ownSchema().get()
+                : resolve(table).schema();
+        String present = staging(name);
+        run("CREATE TABLE IF NOT EXISTS " + (exists(present) ? present : quoted(schema) + "." + name) + definition);
     }
 
     @Override

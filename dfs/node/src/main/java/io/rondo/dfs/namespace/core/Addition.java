@@ -4,7 +4,10 @@ import io.rondo.base.error.RondoException;
 import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.StorePath;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What changes in an existing directory when a job's files are added to it. The kept files are not touched, so they keep
@@ -86,6 +89,23 @@ record Addition(List<Entries> entries) {
                 throw taken(here.pathOf(child));
             }
         }
+    }
+
+    /** The new files that would be more open than a file which they replace, each with the attributes of the most closed one. */
+    Map<StorePath, InodeAttributes> keptAttributes() {
+        Map<StorePath, InodeAttributes> kept = new LinkedHashMap<>();
+        for (Entries partition : entries) {
+            partition.removed().stream()
+                    .filter(file -> !isSuccess(file))
+                    .map(Inode::attributes)
+                    .min(Comparator.comparingInt((InodeAttributes old) -> old.mode() & 07)
+                            .thenComparingInt(old -> old.mode() & 070))
+                    .filter(old -> (old.mode() & 044) != 044)
+                    .ifPresent(old -> partition.added().stream()
+                            .filter(file -> !file.directory() && !isSuccess(file))
+                            .forEach(file -> kept.put(partition.pathOf(file), old)));
+        }
+        return kept;
     }
 
     static boolean isSuccess(Inode inode) {

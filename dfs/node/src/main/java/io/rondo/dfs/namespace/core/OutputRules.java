@@ -121,6 +121,36 @@ final class OutputRules {
                                     : "It is a " + (file ? "directory" : "file") + ": choose another, or remove it."));
         }
         SnapshotRules.requireNoneBelow(tree, present.get(), path.toString());
+        requireNothingClosed(present.get(), present.get().attributes(), path.toString(), path);
+    }
+
+    /** A new output is sealed, so only its top can keep a mode, and whoever may enter that may read all of it. */
+    private static void requireNothingClosed(Inode inode, InodeAttributes top, String path, StorePath output) {
+        if (inode instanceof SealedDirectory sealed && sealed.directories() > 0) {
+            requireOpen(sealed.ofEntries().attributes(), true, top, "the directories in rondo:" + path, output);
+        } else if (inode instanceof DirectoryInode directory) {
+            directory.children().forEach(child -> {
+                String below = path + "/" + child.name();
+                requireOpen(child.attributes(), child.directory(), top, "rondo:" + below, output);
+                requireNothingClosed(child, top, below, output);
+            });
+        }
+    }
+
+    private static void requireOpen(
+            InodeAttributes entry, boolean directory, InodeAttributes top, String name, StorePath output) {
+        int needed = directory ? 05 : 04;
+        boolean forOthers = (entry.mode() & needed) == needed;
+        boolean forGroup = ((entry.mode() >> 3) & needed) == needed;
+        boolean othersEnter = (top.mode() & 01) != 0;
+        boolean groupEnters = (top.mode() & 010) != 0;
+        if ((othersEnter && !(forOthers && forGroup))
+                || (groupEnters && !(forGroup && (forOthers || entry.group().equals(top.group()))))) {
+            throw RondoException.user(
+                    "output-unusable",
+                    "The output rondo:" + output + " cannot be overwritten, since more users could then read " + name
+                            + ". Give --overwrite-partitions, which keeps the modes, or close the whole output as far.");
+        }
     }
 
     /** Throws if an output overlaps with that of another job that has yet to publish. */

@@ -202,6 +202,7 @@ final class TransactionRules {
      */
     private List<AttributesSet> keptAttributes(Transaction transaction, Published published) {
         Map<StorePath, InodeAttributes> replaced = new LinkedHashMap<>();
+        additions(transaction.id()).forEach(addition -> replaced.putAll(addition.keptAttributes()));
         for (Target output : transaction.outputs()) {
             StorePath path = StorePath.known(output.path());
             if (!output.kept().any()) {

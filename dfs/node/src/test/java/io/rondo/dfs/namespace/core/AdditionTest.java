@@ -242,6 +242,20 @@ class AdditionTest {
     }
 
     @Test
+    void noPartitionAndNoFileIsOpenedByReplacingIt() {
+        run("a", Kept.NONE, "d=1/a", "d=2/a");
+        protect("/out/d=1", "ann", 0700);
+        assertRefused("output-unusable", reserve("b", Kept.NONE, "ann"));
+        protect("/out/d=2/a", "ann", 0640);
+        run("c", Kept.OTHER_PARTITIONS, "d=1/c", "d=2/c");
+        assertEquals("ann:finance 700 -1", protection("/out/d=1"));
+        assertEquals("ann:finance 640 -1", protection("/out/d=2/c"));
+        protect("/out", "ann", 0700);
+        run("d", Kept.NONE, "d=1/d");
+        assertEquals("ann:finance 700 -1", protection("/out"));
+    }
+
+    @Test
     void onlyTheSuperusersJobLeavesAnOutputToAnotherOwner() {
         run("a", Kept.NONE, "a");
         protect("/out", "bob", 0770);

@@ -12,11 +12,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 
-/** The owners, groups and modes of local files. */
+/** The owners, groups, modes and ACLs of local files. */
 final class LocalProtection implements Protection {
     private static final String ATTRIBUTES = "unix:mode,uid,gid";
 
@@ -31,7 +32,7 @@ final class LocalProtection implements Protection {
         make(model, directory, mode -> Protection.forWriters(mode) | ((mode & 020) == 0 ? 0 : 02000));
     }
 
-    /** Java has no access to POSIX ACLs, but on Linux the copy of a directory, which is empty, gets them. */
+    /** On Linux, the copy of a directory, which is empty, gets its extended attributes. */
     private static void make(String model, String directory, IntUnaryOperator rights) throws IOException {
         Path path = LocalStorage.path(directory).toAbsolutePath();
         try {
@@ -44,12 +45,23 @@ final class LocalProtection implements Protection {
             // The step is being repeated.
         }
         copy(model, directory, rights);
+        Disk.syncDirectory(path);
         Disk.syncDirectory(path.getParent());
     }
 
     @Override
     public Set<Loss> copy(String model, String entry) throws IOException {
         return copy(model, entry, mode -> mode);
+    }
+
+    @Override
+    public int openness(String file) throws IOException {
+        Path path = LocalStorage.path(file);
+        return path.getFileSystem().supportedFileAttributeViews().contains("unix")
+                ? Protection.openness(
+                        (int) Files.getAttribute(path, "unix:mode"),
+                        !PosixAcls.of(path).isEmpty())
+                : 0;
     }
 
     private static Set<Loss> copy(String model, String entry, IntUnaryOperator rights) throws IOException {
@@ -61,7 +73,18 @@ final class LocalProtection implements Protection {
         boolean directory = Files.isDirectory(path);
         // A job's data must not become setuid.
         int mode = rights.applyAsInt((int) wanted.get("mode")) & (directory ? 07777 : 0777);
-        int allowed = trySet(path, "gid", wanted.get("gid")) ? mode : Protection.forAnotherGroup(mode);
+        PosixAcls acls = PosixAcls.of(LocalStorage.path(model));
+        Map<String, Object> found = new HashMap<>(Files.readAttributes(path, ATTRIBUTES));
+        boolean sameMode = ((int) found.put("mode", wanted.get("mode")) & 07777) == mode;
+        if (sameMode
+                && found.equals(wanted)
+                && acls.equals(PosixAcls.of(path))
+                && (!directory || (mode & 0700) == 0700)) {
+            return Set.of(); // as most files of an output are, which need no sync
+        }
+        boolean sameGroup = trySet(path, "gid", wanted.get("gid"));
+        // Without its ACL, the mask would give the group what only the named users had.
+        int allowed = !acls.giveTo(path) ? mode & ~077 : sameGroup ? mode : Protection.forAnotherGroup(mode);
         trySet(path, "mode", allowed);
         Set<Loss> lost = EnumSet.noneOf(Loss.class);
         if (!trySet(path, "uid", wanted.get("uid")) && Protection.favoursOwner(allowed)) {

@@ -20,6 +20,16 @@ public interface Protection {
         return Set.of();
     }
 
+    /** Ranks files by how many others may use them. That of a file system without modes is the same for all. */
+    default int openness(String file) throws IOException {
+        return 0;
+    }
+
+    /** With an ACL, the group's bits are only a mask, so fewer may have those rights. */
+    static int openness(int mode, boolean hasAcl) {
+        return ((((mode & 07) << 3) | ((mode >> 3) & 07)) << 1) | (hasAcl ? 0 : 1);
+    }
+
     /** What an entry lacks of its model. */
     enum Loss {
         /** The rights of the model's group go to no other group. */
