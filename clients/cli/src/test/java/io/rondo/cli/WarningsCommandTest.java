@@ -64,19 +64,14 @@ class WarningsCommandTest {
     @Test
     void aLateRowThatReplacesItsDay() throws IOException {
         put("2.csv", "2,tue\n3,mon");
-        String failure = load(ExitCode.FAILED, "--fail-on-warning").json();
-        assertTrue(failure.contains("\"code\":\"warning\""), failure);
-        assertTrue(failure.contains("\"warnings\":[\"The job replaces the rows in"), failure);
+        String failure = load(ExitCode.FAILED).json();
+        assertTrue(failure.contains("\"code\":\"late-rows\""), failure);
+        assertTrue(failure.contains("day=mon of "), failure);
+        assertFalse(failure.contains("day=tue"), failure);
         assertEquals(List.of("1"), ids());
 
-        Printed printed = load(ExitCode.SUCCEEDED);
+        assertEquals("", load(ExitCode.SUCCEEDED, "--accept", "late-rows").errors());
         assertEquals(List.of("2", "3"), ids());
-        assertEquals(1, printed.errors().lines().count(), printed.errors());
-        assertTrue(printed.errors().contains("day=mon, but"), printed.errors());
-        assertFalse(printed.errors().contains("day=tue"), printed.errors());
-        assertTrue(printed.errors().startsWith("Warning: "), printed.errors());
-        String warning = printed.errors().strip().substring("Warning: ".length());
-        assertTrue(printed.json().contains("\"warnings\":[\"" + warning + "\"]"), printed.json());
     }
 
     @Test
@@ -85,7 +80,7 @@ class WarningsCommandTest {
         String refusal = load(ExitCode.BAD_USE, "--fail-on-warning").json();
         assertTrue(refusal.contains("\"code\":\"warning\""), refusal);
         assertTrue(refusal.contains("\"warnings\":[\"Read as new"), refusal);
-        assertTrue(load(ExitCode.SUCCEEDED).json().contains("\"warnings\":[\"Read as new"));
+        assertTrue(load(ExitCode.SUCCEEDED, "--accept", "late-rows").json().contains("\"warnings\":[\"Read as new"));
     }
 
     @Test

@@ -132,20 +132,25 @@ public final class BucketFileOutput implements DirectoryOutput {
         PrivateFile file = plan.file();
         requireAtDestination(file);
         Upload upload = HiddenObjects.upload(file);
-        // In this order, since what is there may be the work of another call.
-        if (obstacle().isPresent() && bucket.partsOf(upload).isPresent()) {
-            throw Obstacle.blocking(
-                    "the job is committed, but somebody else has written " + destination + " meanwhile", null);
-        }
+        requireNoObstacle(upload);
         FaultPoint.OUTPUT_PUBLISHING.reached();
-        if (!bucket.complete(upload, file.parts())
+        if (!(overwrite ? bucket.complete(upload, file.parts()) : bucket.completeIfAbsent(upload, file.parts()))
                 && !FileEvidence.matches(bucket, destination, file.length(), OptionalInt.of(file.crc()))) {
+            requireNoObstacle(upload);
             throw hidden.lost(file);
         }
         FaultPoint.OUTPUT_PUBLISHED.reached();
         // The condition keeps a late call from reviving a plan that has been cleaned.
         bucket.putIfMatch(
                 hidden.plan(receipt), stored.identity(), Wire.of(Plan.class).encode(new Plan(file, true)));
+    }
+
+    /** It asks in this order, since what is there may be the work of another call. */
+    private void requireNoObstacle(Upload upload) throws IOException {
+        if (obstacle().isPresent() && bucket.partsOf(upload).isPresent()) {
+            throw Obstacle.blocking(
+                    "the job is committed, but somebody else has written " + destination + " meanwhile", null);
+        }
     }
 
     @Override

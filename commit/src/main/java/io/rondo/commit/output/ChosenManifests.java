@@ -2,6 +2,7 @@ package io.rondo.commit.output;
 
 import io.rondo.dfs.client.FileStore;
 import io.rondo.jobmaster.client.JobMasterClient;
+import io.rondo.jobmaster.client.protocol.StalePartitions;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.ListManifests;
@@ -16,16 +17,18 @@ public final class ChosenManifests {
 
     private ChosenManifests() {}
 
-    /** Hands them over in pieces, in the order of stages and tasks, and returns the job's counters. */
+    /** Hands them over in pieces, in the order of stages and tasks, and returns the job's counters. Throws if they must not be committed. */
     public static Map<String, Long> read(
             JobMasterClient master, FileStore store, String job, Consumer<TaskManifest> each) {
+        StalePartitions stale = new StalePartitions();
         Manifests page;
         int from = 0;
         do {
             page = master.call(WorkerProtocol.LIST_MANIFESTS, new ListManifests(job, from), TIMEOUT);
-            page.manifests().forEach(ref -> TaskManifest.read(ref, store::readChunk, each));
+            page.manifests().forEach(ref -> TaskManifest.read(ref, store::readChunk, each.andThen(stale::add)));
             from = page.next();
         } while (from >= 0);
+        stale.requireNone();
         return page.counters();
     }
 }

@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
  * the destination, so that publishing is one rename:
  *
  * <pre>
- * .NAME.rondo-reserved/     exists while a job may write NAME; names that job
+ * .NAME.rondo-reserved/     exists while a job may write NAME; names that job, and until the publication has unpublished-ID
  * .NAME.rondo-claim-ID/     renamed to reserved, and back before it is deleted, so that reserved always names its job
  * .NAME.rondo-ID/attempts/  the attempts' private files
  * .NAME.rondo-ID/ready/     the chosen files and _SUCCESS; renamed to NAME
@@ -102,6 +102,7 @@ public final class ForeignOutput implements DirectoryOutput {
     private final String sibling;
     private final String reserved;
     private final String claim;
+    private final String unpublished;
     final String hidden;
     private final String old;
     final String adding;
@@ -159,6 +160,7 @@ public final class ForeignOutput implements DirectoryOutput {
         this.sibling = HiddenNames.beside(destination);
         this.reserved = sibling + HiddenNames.RESERVED;
         this.claim = sibling + "claim-" + owner.submission();
+        this.unpublished = "/unpublished-" + owner.submission();
         this.hidden = sibling + owner.submission();
         this.old = sibling + HiddenNames.OLD + owner.submission();
         this.adding = sibling + HiddenNames.ADDING + owner.submission();
@@ -443,6 +445,7 @@ public final class ForeignOutput implements DirectoryOutput {
             setOldAside();
         }
         FaultPoint.OUTPUT_PUBLISHING.reached();
+        beginPublication();
         try {
             storage.move(ready(), destination);
         } catch (FileAlreadyExistsException e) {
@@ -450,6 +453,16 @@ public final class ForeignOutput implements DirectoryOutput {
         }
         requireInPlace();
         FaultPoint.OUTPUT_PUBLISHED.reached();
+    }
+
+    /** From here on, a prepared directory that is gone may have been published. */
+    private void beginPublication() throws IOException {
+        try {
+            storage.deleteTree(reserved + unpublished);
+            storage.syncDirectory(reserved);
+        } catch (NoSuchFileException | AccessDeniedException e) {
+            // The call is late, or another user's. What was decided must be published all the same.
+        }
     }
 
     /** Leaves the destination free, and the prepared directory with the protection of the old one. */
@@ -492,7 +505,8 @@ public final class ForeignOutput implements DirectoryOutput {
 
     /**
      * The prepared directory is gone: renamed by an earlier call, or deleted by somebody. Without this job's _SUCCESS at
-     * the destination, it counts as renamed and since moved away only if no earlier output is at stake.
+     * the destination, it counts as renamed and since moved away only if its publication has begun, and no earlier
+     * output is at stake.
      */
     private void requirePublished() throws IOException {
         if (containsOurs()) {
@@ -504,6 +518,9 @@ public final class ForeignOutput implements DirectoryOutput {
                     "is gone, and is not at the destination. If it has been moved from there, put it back."
                             + " The earlier output is in " + LocalStorage.readable(replaced.get())
                             + ". To go on without the new one, move the earlier one to a place of your own");
+        }
+        if (storage.stat(reserved + unpublished).isPresent()) {
+            throw prepared.damaged("was deleted before it could be published");
         }
         boolean ofAnotherJob = (overwrite || kept.any())
                 && storage.stat(destination + "/" + SuccessFile.NAME).isPresent();
@@ -544,11 +561,15 @@ public final class ForeignOutput implements DirectoryOutput {
                     return false;
                 }
                 prepared.requireWhole(this::preparedFile);
+                if (kept == Kept.OTHER_PARTITIONS) {
+                    protection.passOnToPartitions(ready());
+                }
                 storage.move(destination, opened);
             } else {
                 prepared.requireWhole(this::preparedFile);
             }
             FaultPoint.OUTPUT_PUBLISHING.reached();
+            beginPublication();
             if (storage.stat(ready()).isPresent()) {
                 // An earlier release has prepared no bin.
                 merge(opened).run(storage.stat(adding + BIN).isPresent() ? adding + BIN : adding);
@@ -673,6 +694,9 @@ public final class ForeignOutput implements DirectoryOutput {
         protected void writeClaim() throws IOException {
             storage.deleteTree(claim);
             makeBeside(claim);
+            if (!singleFile) {
+                write(claim + unpublished, new byte[0]);
+            }
             write(claim + "/" + OWNER, owner.text().getBytes(StandardCharsets.UTF_8));
         }
 

@@ -8,6 +8,7 @@ import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.listing.ListedOutput;
 import io.rondo.jobmaster.client.JobMasterClient;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -91,7 +92,10 @@ public final class OutputActionRunner {
         String receipt = "";
         switch (work.action()) {
             case RESERVE -> reserve(output, storage, target);
-            case PREPARE -> receipt = prepare(output, work);
+            case PREPARE -> {
+                ListedOutput.requireUnchanged(submission.settings(), work.output(), storages::of);
+                receipt = prepare(output, work);
+            }
             case PUBLISH -> output.publish(work.committed().orElse(""));
             case CLEAN -> output.clean();
         }

@@ -3,6 +3,8 @@ package io.rondo.commit.run;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.planned.listing.ListedOutput;
+import io.rondo.jobmaster.client.protocol.StalePartitions;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -46,9 +48,19 @@ public final class DriverCommit implements AutoCloseable {
         outputs.reserveSinks();
     }
 
-    /** @param chosen of one attempt of each task that writes, in the order of stages and tasks */
-    public void prepare(List<TaskManifest> chosen, Map<String, Long> counters) throws IOException {
+    /**
+     * @param chosen of one attempt of each task that writes, in the order of stages and tasks
+     * @param settings those of the job
+     */
+    public void prepare(List<TaskManifest> chosen, Map<String, Long> counters, Map<String, String> settings)
+            throws IOException {
         try {
+            StalePartitions stale = new StalePartitions();
+            chosen.forEach(stale::add);
+            stale.requireNone();
+            for (int output = 0; output < run.record().outputs().size(); output++) {
+                ListedOutput.requireUnchanged(settings, output, sites::storage);
+            }
             prepared = outputs.prepare(chosen, counters);
         } catch (IOException | RuntimeException e) {
             if (run.isTakenOver()) {

@@ -689,6 +689,39 @@ class ForeignOutputTest {
         assertEquals(before, protection());
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"NONE", "OTHER_PARTITIONS"})
+    void partitionsKeepTheirModesAndFilesGetTheMostClosed(Kept kept) throws IOException {
+        Path day = Files.createDirectories(destination.resolve("day=1"));
+        Files.createFile(destination.resolve("_SUCCESS"));
+        Files.setAttribute(Files.createFile(day.resolve("part-r-00007")), "unix:mode", 0644);
+        Files.setAttribute(Files.createFile(day.resolve("part-r-00008")), "unix:mode", 0640);
+        Files.setAttribute(day, "unix:mode", 0710);
+        OutputTarget target = new OutputTarget("out", destination.toUri().toString(), !kept.any(), kept);
+        ForeignOutput.Owner owner = new ForeignOutput.Owner(SUBMISSION, JOB);
+        ForeignOutput output = new ForeignOutput(storage, target, owner);
+        output.reserve();
+        PrivateFile file = write(output).get(0);
+        output.prepare(
+                List.of(new PrivateFile("day=1/part-" + SUBMISSION, file.uri(), file.length(), file.crc())), COUNTERS);
+        crashThrough(on -> new ForeignOutput(on, target, owner).publish(), on -> {});
+        assertEquals(List.of("part-" + SUBMISSION), names(day));
+        assertEquals("710", mode(day));
+        assertEquals("640", mode(day.resolve("part-" + SUBMISSION)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFirstOutputThatIsDeletedBeforeItsPublicationDoesNotCountAsMovedAway(boolean withAttempts) throws IOException {
+        ForeignOutput output = output();
+        output.reserve();
+        output.prepare(write(output), COUNTERS);
+        storage.deleteTree(withAttempts ? output.hidden : output.ready());
+        assertEquals(
+                "output-damaged",
+                assertThrows(RondoException.class, output::publish).code());
+    }
+
     @Test
     void aSingleFileKeepsItsProtection() throws IOException {
         ForeignOutput output = preparedFile(true);

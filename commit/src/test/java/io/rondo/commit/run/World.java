@@ -241,7 +241,7 @@ final class World implements Clock {
                 }
                 commit = start.commit(submission);
                 commit.reserve("j1-1");
-                commit.prepare(List.of(write()), Map.of());
+                commit.prepare(List.of(write()), Map.of(), Map.of());
                 return true;
             });
         }

@@ -3,7 +3,10 @@ package io.rondo.api;
 import io.rondo.api.io.Destination;
 import io.rondo.api.io.OutputFormat;
 import io.rondo.plan.compress.CompressedOutput;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A directory of part files in a format, for a plan to write to. Each task that writes to it leaves one part file.
@@ -11,9 +14,15 @@ import java.util.Optional;
  * @param path the directory, which must not exist unless a {@link SaveMode} allows it
  * @param mode empty if the submitter chooses it, with an option such as {@code --overwrite}
  * @param singleFile see {@link #asFile}
+ * @param partitions see {@link #replacingPartition}
  */
-public record Output<K, V>(String path, OutputFormat<K, V> format, Optional<SaveMode> mode, boolean singleFile)
+public record Output<K, V>(
+        String path, OutputFormat<K, V> format, Optional<SaveMode> mode, boolean singleFile, List<List<?>> partitions)
         implements Destination<K, V> {
+    public Output(String path, OutputFormat<K, V> format, Optional<SaveMode> mode, boolean singleFile) {
+        this(path, format, mode, singleFile, List.of());
+    }
+
     public Output(String path, OutputFormat<K, V> format, Optional<SaveMode> mode) {
         this(path, format, mode, false);
     }
@@ -31,7 +40,30 @@ public record Output<K, V>(String path, OutputFormat<K, V> format, Optional<Save
         if (mode.isPresent()) {
             throw new IllegalPlan("mode repeats an earlier choice. Leave out one of the two.");
         }
-        return new Output<>(path, format, Optional.of(chosen), singleFile);
+        return new Output<>(path, format, Optional.of(chosen), singleFile, partitions);
+    }
+
+    /**
+     * The same output, in which the job replaces a partition even if it has no record for it. Call it once for each partition. The job
+     * fails if it has a record for a partition that is not named. The mode is {@link SaveMode#OVERWRITE_PARTITIONS}.
+     *
+     * <pre>{@code
+     * sales.write(Parquet.rows("out").replacingPartition(day), "day", Sale::day);
+     * }</pre>
+     *
+     * @param value that of the first partition column
+     * @param more those of the next columns. Where columns remain, all partitions below are replaced.
+     * @throws IllegalPlan if the output has another mode
+     * @since 0.8.0
+     */
+    public Output<K, V> replacingPartition(Object value, Object... more) {
+        if (mode.filter(chosen -> chosen != SaveMode.OVERWRITE_PARTITIONS).isPresent()) {
+            throw new IllegalPlan(
+                    "replacingPartition does not go with the mode " + mode.get() + ". Leave out one of the two.");
+        }
+        List<List<?>> all = new ArrayList<>(partitions);
+        all.add(Stream.concat(Stream.of(value), Stream.of(more)).toList());
+        return new Output<>(path, format, Optional.of(SaveMode.OVERWRITE_PARTITIONS), singleFile, List.copyOf(all));
     }
 
     /**
@@ -39,7 +71,7 @@ public record Output<K, V>(String path, OutputFormat<K, V> format, Optional<Save
      * files would have. The setting {@code rondo.output-compression} does not apply.
      */
     public Output<K, V> asFile() {
-        return new Output<>(path, format, mode, true);
+        return new Output<>(path, format, mode, true, partitions);
     }
 
     /**
@@ -53,7 +85,7 @@ public record Output<K, V>(String path, OutputFormat<K, V> format, Optional<Save
      * @throws IllegalArgumentException if the format has no columns
      */
     public Output<K, V> addingColumns() {
-        return new Output<>(path, format.addingColumns(), mode, singleFile);
+        return new Output<>(path, format.addingColumns(), mode, singleFile, partitions);
     }
 
     @Override
@@ -77,6 +109,7 @@ public record Output<K, V>(String path, OutputFormat<K, V> format, Optional<Save
                 path,
                 format.compressedWithin(compression).orElseGet(() -> new CompressedOutput<>(format, compression)),
                 mode,
-                singleFile);
+                singleFile,
+                partitions);
     }
 }

@@ -15,6 +15,7 @@ import io.rondo.iceberg.write.TableTarget;
 import io.rondo.iceberg.write.TargetBranch;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Writes values that are records to an Iceberg table, and drops the keys. The table changes once, by one snapshot, and
@@ -54,6 +55,20 @@ public final class IcebergSink<R> implements JointSink<Object, R>, TrackedSink.F
     public IcebergSink<R> creatingTable(Map<String, String> properties, String... partitioning) {
         return new IcebergSink<>(
                 target.creating(new TableTarget.Creation(List.of(partitioning), Map.copyOf(properties))));
+    }
+
+    /**
+     * The same sink, which replaces a partition even if the job has no row for it. Call it once for each partition. The job fails if it
+     * has a row for a partition that is not named.
+     *
+     * @param value that of the first field of the partitioning: a {@code LocalDate} for {@code day}, or a {@code YearMonth} for {@code month}
+     * @param more those of the next fields. Where fields remain, all partitions below are replaced.
+     * @throws io.rondo.api.IllegalPlan unless the sink is from {@link IcebergTable#overwritePartitions}
+     * @since 0.8.0
+     */
+    public IcebergSink<R> replacingPartition(Object value, Object... more) {
+        return new IcebergSink<>(target.replacing(
+                Stream.concat(Stream.of(value), Stream.of(more)).toList()));
     }
 
     /**

@@ -93,7 +93,8 @@ public final class IcebergTable {
                 Optional.empty(),
                 upsert,
                 TargetBranch.MAIN,
-                TableTarget.Columns.KEPT));
+                TableTarget.Columns.KEPT,
+                List.of()));
     }
 
     /** Names table and catalog, without secrets. */

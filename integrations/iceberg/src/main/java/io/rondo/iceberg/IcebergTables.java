@@ -17,6 +17,7 @@ import io.rondo.iceberg.catalog.TableAddress;
 import io.rondo.iceberg.write.Evolution;
 import io.rondo.iceberg.write.SchemaChanges;
 import io.rondo.iceberg.write.TableTarget;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -24,13 +25,16 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.NoSuchNamespaceException;
+import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 
@@ -177,10 +181,37 @@ record IcebergTables(CatalogAddress catalog, List<String> namespace) implements 
     }
 
     @Override
-    public boolean hasRules(String table) throws Exception {
+    public List<String> filledWithoutDefault(String table, List<String> columns) throws Exception {
         try (OpenCatalog open = OpenCatalog.toRead(catalog)) {
-            return open.load(address(table)).schema().columns().stream()
-                    .anyMatch(column -> column.isRequired() || column.writeDefault() != null);
+            var found = open.load(address(table));
+            List<String> filled = new ArrayList<>();
+            for (var column : found.schema().columns()) {
+                if (columns.contains(column.name())
+                        && column.writeDefault() == null
+                        && mayHaveValue(found, column.name())) {
+                    filled.add(column.name());
+                }
+            }
+            return filled;
+        }
+    }
+
+    /** The statistics of its files tell that. A file that has them for other columns only was written without this one. */
+    private static boolean mayHaveValue(org.apache.iceberg.Table table, String column) throws IOException {
+        var field = table.schema().findField(column);
+        boolean counted = field.type().isPrimitiveType()
+                && field.fieldId() <= TableProperties.METRICS_MAX_INFERRED_COLUMN_DEFAULTS_DEFAULT;
+        try (var tasks = table.newScan()
+                .includeColumnStats()
+                .filter(Expressions.notNull(column))
+                .planFiles()) {
+            for (var task : tasks) {
+                Map<Integer, Long> counts = task.file().valueCounts();
+                if (!counted || counts == null || counts.isEmpty() || counts.containsKey(field.fieldId())) {
+                    return true;
+                }
+            }
+            return false;
         }
     }
 

@@ -10,13 +10,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.api.Args;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
+import io.rondo.api.SaveMode;
 import io.rondo.api.Text;
 import io.rondo.api.local.TestJob;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
-import io.rondo.engine.recorded.CountedWarnings;
 import io.rondo.iceberg.TableReadingTest.Item;
 import io.rondo.iceberg.catalog.OpenCatalog;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.TestJobFailed;
 import io.rondo.minicluster.junit.MiniClusterTest;
@@ -27,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.iceberg.DataFile;
@@ -164,7 +167,7 @@ class TableJobsTest {
     }
 
     @Test
-    void anIncrementalJobReportsThePartitionsWithRowsThatItReplaces(MiniCluster cluster) throws Exception {
+    void anIncrementalJobReplacesNoPartitionThatHasRows(MiniCluster cluster) throws Exception {
         TestCatalog address = TestCatalog.sqlite(directory);
         Path in = Files.createDirectory(directory.resolve("in"));
         TestJob job = TestJob.of(
@@ -174,10 +177,70 @@ class TableJobsTest {
                 in.toUri(),
                 directory.resolve("position").toUri());
         Files.writeString(in.resolve("1"), "mon\n");
-        assertEquals(List.of(), CountedWarnings.of(cluster.run(job).counters()));
-        Files.writeString(in.resolve("2"), "tue\nmon\n");
-        String warning = CountedWarnings.of(cluster.run(job).counters()).get(0);
-        assertTrue(warning.contains(" at word=mon, but"), warning);
+        assertEquals(JobState.SUCCEEDED, cluster.run(job).state());
+        Files.writeString(in.resolve("2"), "tue\n");
+        assertEquals(JobState.SUCCEEDED, cluster.run(job).state());
+        Files.writeString(in.resolve("3"), "wed\nmon\n");
+        var failure = failureOf(cluster, job);
+        assertEquals("late-rows", failure.code());
+        assertTrue(failure.message().contains("in word=mon of "), failure.message());
+    }
+
+    private static Failure failureOf(MiniCluster cluster, TestJob job) {
+        return assertThrows(TestJobFailed.class, () -> cluster.run(job))
+                .status()
+                .failure();
+    }
+
+    record Entry(String day, int amount) {}
+
+    /** Divides lines such as "mon 5" between a directory and a table, by their signs. Further arguments name days. */
+    static final class BySign implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            var entries = plan.read(Text.lines(args.get(2)))
+                    .map(line -> new Entry(line.substring(0, 3), Integer.parseInt(line.substring(4))));
+            IcebergSink<Entry> debts = new TestCatalog(args.get(0), args.get(1))
+                    .iceberg()
+                    .table("db.debts")
+                    .overwritePartitions(Entry.class)
+                    .creatingTable("day");
+            entries.filter(entry -> entry.amount() >= 0)
+                    .write(Text.values(args.get(3)).mode(SaveMode.OVERWRITE_PARTITIONS), "day", Entry::day);
+            entries.filter(entry -> entry.amount() < 0)
+                    .write(args.get(4).isEmpty() ? debts : debts.replacingPartition(args.get(4)));
+        }
+    }
+
+    @Test
+    void aNamedPartitionIsEmptiedWhereASiblingWouldKeepIt(MiniCluster cluster) throws Exception {
+        TestCatalog address = TestCatalog.sqlite(directory);
+        Path in = Files.writeString(directory.resolve("in"), "mon -1\ntue -2\n");
+        Function<String, TestJob> naming = day -> TestJob.of(
+                BySign.class,
+                address.uri(),
+                address.warehouse(),
+                in.toUri(),
+                directory.resolve("credits").toUri(),
+                day);
+        assertEquals(JobState.SUCCEEDED, cluster.run(naming.apply("")).state());
+        assertEquals(
+                "partition-not-named", failureOf(cluster, naming.apply("tue")).code());
+        Files.writeString(in, "");
+        assertEquals(
+                "replaced-by-nothing",
+                assertThrows(RondoException.class, () -> cluster.run(naming.apply("tue")))
+                        .code());
+
+        Files.writeString(in, "tue 2\n");
+        assertEquals("stale-partition", failureOf(cluster, naming.apply("")).code());
+        assertEquals(JobState.SUCCEEDED, cluster.run(naming.apply("tue")).state());
+        assertEquals(JobState.SUCCEEDED, cluster.run(naming.apply("")).state());
+        try (Lake lake = new Lake(address)) {
+            assertEquals(
+                    List.of(new Entry("mon", -1)),
+                    TableReadingTest.rows(lake.table("debts").read(Entry.class)));
+        }
     }
 
     record Change(long id, String name, int version, boolean gone) {}

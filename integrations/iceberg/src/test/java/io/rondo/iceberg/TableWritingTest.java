@@ -237,10 +237,16 @@ class TableWritingTest {
         Attempt attempt = new Attempt(UUID.randomUUID().toString(), 0, 1, Object.class);
         try (PartitionedWriter<Object, R> writer = (PartitionedWriter<Object, R>)
                 lake.table(table).overwritePartitions(type).open(attempt)) {
+            List<String> paths = new ArrayList<>();
             for (R row : rows) {
-                writer.begin(writer.partitionOf(row));
+                paths.add(writer.pathOf(writer.partitionOf(row)));
             }
-            return writer.replaced();
+            return lake.table(table)
+                    .overwritePartitions(type)
+                    .tracked()
+                    .replacedPartitions()
+                    .orElseThrow()
+                    .withRows(paths);
         }
     }
 

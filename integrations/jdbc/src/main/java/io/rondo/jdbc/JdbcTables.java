@@ -222,9 +222,21 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema, Loading
     }
 
     @Override
-    public boolean hasRules(String table) throws Exception {
+    public List<String> filledWithoutDefault(String table, List<String> columns) throws Exception {
         try (Session session = database.connectToExisting()) {
-            return catalog().hasRules(new Relation(session, sql(table)), schema, table);
+            Relation relation = new Relation(session, sql(table));
+            List<String> filled = new ArrayList<>();
+            for (String column : catalog().columnsWithoutDefault(relation, schema, table)) {
+                if (columns.contains(column) && relation.has(Clause.of(relation.quoted(column) + " IS NOT NULL"))) {
+                    filled.add(column);
+                }
+            }
+            return filled;
+        } catch (SQLException e) {
+            if (catalog().isDenied(e)) { // a user may add rows without the right to read any
+                return List.of();
+            }
+            throw e;
         }
     }
 

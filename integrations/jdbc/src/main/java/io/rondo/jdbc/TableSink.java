@@ -149,6 +149,19 @@ record TableSink<R>(Database database, String table, RowType<R> type, LoadRules 
         return !mode.replaced().equals(LoadRules.ALL_ROWS);
     }
 
+    /** A table that this user may not read is taken to have rows. What is wrong with a condition, the reservation reports. */
+    @Override
+    public boolean hasRowsToReplace() throws Exception {
+        try (Session session = database.connect();
+                Server server = Server.on(session, database.url(), "", "")) {
+            return server.exists(table)
+                    && !server.rows("SELECT 1 FROM " + table + " WHERE (" + mode.replaced() + "\n) LIMIT 1")
+                            .isEmpty();
+        } catch (ConnectorRefusal e) {
+            return !keepsRows();
+        }
+    }
+
     @Override
     public Effect effect() {
         if (!mode.replaced().isEmpty()) {

@@ -166,6 +166,11 @@ public class S3Storage implements BucketStorage {
     }
 
     @Override
+    public boolean completeIfAbsent(Upload upload, List<String> parts) throws IOException {
+        return uploads(upload.uri()).complete(upload.id(), parts, true);
+    }
+
+    @Override
     public void abort(Upload upload) throws IOException {
         uploads(upload.uri()).abort(upload.id());
     }

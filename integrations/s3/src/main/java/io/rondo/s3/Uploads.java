@@ -2,6 +2,7 @@ package io.rondo.s3;
 
 import io.rondo.engine.data.storage.BucketStorage.Upload;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import software.amazon.awssdk.services.s3.model.ChecksumAlgorithm;
+import software.amazon.awssdk.services.s3.model.CompleteMultipartUploadRequest;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.ListMultipartUploadsRequest;
 import software.amazon.awssdk.services.s3.model.ListMultipartUploadsResponse;
@@ -101,6 +103,11 @@ final class Uploads {
 
     /** Returns true only for an ETag, and false if the upload is not pending. */
     boolean complete(String id, List<String> tags) throws IOException {
+        return complete(id, tags, false);
+    }
+
+    /** @param ifAbsent whether to return false if the key is taken. A server that lacks this condition completes the upload without it. */
+    boolean complete(String id, List<String> tags, boolean ifAbsent) throws IOException {
         // A directory bucket wants the parts' checksums again, which a job does not keep.
         Optional<SortedMap<Integer, Part>> listed =
                 location.isInDirectoryBucket() ? listParts(id) : Optional.of(new TreeMap<>());
@@ -117,11 +124,26 @@ final class Uploads {
                     .build());
         }
         return whilePending(Operation.WRITE, client -> {
-                    String tag = client.completeMultipartUpload(request -> request.bucket(location.bucket())
-                                    .key(location.key())
-                                    .uploadId(id)
-                                    .multipartUpload(upload -> upload.parts(parts)))
-                            .eTag();
+                    var request = CompleteMultipartUploadRequest.builder()
+                            .bucket(location.bucket())
+                            .key(location.key())
+                            .uploadId(id)
+                            .multipartUpload(upload -> upload.parts(parts));
+                    String tag;
+                    try {
+                        tag = client.completeMultipartUpload(request.ifNoneMatch(ifAbsent ? "*" : null)
+                                        .build())
+                                .eTag();
+                    } catch (S3Exception e) {
+                        if (ifAbsent && e.statusCode() == HttpURLConnection.HTTP_PRECON_FAILED) {
+                            return false;
+                        } else if (!ifAbsent || e.statusCode() != HttpURLConnection.HTTP_NOT_IMPLEMENTED) {
+                            throw e;
+                        }
+                        tag = client.completeMultipartUpload(
+                                        request.ifNoneMatch(null).build())
+                                .eTag();
+                    }
                     boolean completed = !ETags.bare(tag).isBlank();
                     if (!completed) {
                         requireGone(id);

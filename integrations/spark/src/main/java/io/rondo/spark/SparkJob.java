@@ -45,7 +45,7 @@ final class SparkJob implements Runnable {
             enter(JobState.RUNNING);
             new StageRun(driver, planned, description, watch, attempts).run();
             enter(JobState.PREPARING);
-            outputs.prepare(attempts.manifests(), attempts.counters());
+            outputs.prepare(attempts.manifests(), attempts.counters(), planned.settings());
             enter(JobState.COMMITTING);
             outputs.commit(this::awaitRetry);
             end(JobState.SUCCEEDED, null);

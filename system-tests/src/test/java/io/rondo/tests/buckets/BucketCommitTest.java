@@ -491,6 +491,17 @@ class BucketCommitTest {
     }
 
     @Test
+    void aFileReplacesNoObjectThatAppearsInTheLastMoment() throws IOException {
+        singleFile = true;
+        Commit decided = new Commit("new").withoutOverwrite().take(0, 2);
+        assertRefused(
+                "destination-in-the-way",
+                () -> decided.step(
+                        2, BucketJobs.before(Set.of("completeIfAbsent"), () -> server.put(bucket, "x/out", "mine"))));
+        assertEquals(of("mine"), read(output));
+    }
+
+    @Test
     void wholeJobsWriteReadAndReplaceOneFile() throws Exception {
         singleFile = true;
         output = "s3://" + bucket + "/all sales ü.csv";

@@ -60,8 +60,16 @@ final class BucketJobs {
     static final BucketStorage S3 = new S3Storage();
 
     private static final Settings SETTINGS = Settings.of(Map.of());
-    private static final Set<String> CHANGES =
-            Set.of("put", "putIfAbsent", "putIfMatch", "create", "delete", "beginUpload", "complete", "abort");
+    private static final Set<String> CHANGES = Set.of(
+            "put",
+            "putIfAbsent",
+            "putIfMatch",
+            "create",
+            "delete",
+            "beginUpload",
+            "complete",
+            "completeIfAbsent",
+            "abort");
 
     private BucketJobs() {}
 
@@ -148,7 +156,13 @@ final class BucketJobs {
                 AttemptId attempt = new AttemptId("j1-1", StageKind.MAP.stage(), 0, 0);
                 commit.prepare(
                         List.of(new TaskManifest(
-                                attempt, List.of(new OutputFiles(0, List.of(), files)), Map.of(), receipts)),
+                                attempt,
+                                List.of(new OutputFiles(0, List.of(), files)),
+                                Map.of(),
+                                receipts,
+                                List.of(),
+                                List.of())),
+                        Map.of(),
                         Map.of());
                 beforeDecision.run();
                 commit.commit();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rondo.base.log.Warnings;
 import io.rondo.cli.copy.Copy;
 import io.rondo.cli.copy.CopyArguments;
 import io.rondo.cli.copy.PackedTransfers;
@@ -111,7 +112,7 @@ class CopyIntoTargetTest extends CopyCommands {
         load(
                 0,
                 "part_no,code,more\n6,long,1\n7,b,2\n",
-                databases.url(Kind.POSTGRES) + " --as parts --append --rejects @worse");
+                databases.url(Kind.POSTGRES) + " --as parts --append --rejects @worse --accept other-columns");
         assertSaid("parts: it adds more bigint.");
         assertEquals(List.of("(7,b,,,,2)"), postgres("SELECT parts FROM parts WHERE part_no > 1"));
     }
@@ -191,7 +192,8 @@ class CopyIntoTargetTest extends CopyCommands {
         Files.writeString(inbox.resolve("1.csv"), "id,n,old\n1,1,a\n2,2,b\n");
         copy(0, narrow);
         Files.writeString(inbox.resolve("2.csv"), "id,n,tip\n3,,0.5\n");
-        copy(0, narrow + " --fail-on-warning");
+        copy(2, narrow);
+        copy(0, narrow + " --fail-on-warning --accept other-columns");
         assertSaid("it adds tip ");
         Files.writeString(inbox.resolve("3.csv"), "id,n\n4,2.5\n");
         copy(2, narrow);
@@ -319,7 +321,7 @@ class CopyIntoTargetTest extends CopyCommands {
                     "ID,x,exact,flag,day,at,clock,none\n2,3,12345678901234567.891,true,31/03/2024,2024-01-31T10:00:00Z,10:00:01,\n")) {
                 Files.writeString(directory.resolve("in.csv"), csv);
                 List<String> before = argumentsOf(given);
-                copy(0, "@in.csv " + String.join(" ", target) + " --append");
+                copy(0, "@in.csv " + String.join(" ", target) + " --append --accept other-columns");
                 assertEquals(before, argumentsOf(given));
             }
         }
@@ -327,7 +329,9 @@ class CopyIntoTargetTest extends CopyCommands {
 
     private static List<String> argumentsOf(CopyArguments given) {
         JobStorages.Use files = JobStorages.use(uri -> new LocalStorage());
-        try (files) {
+        Warnings.Watch accepting = Warnings.watch(Map.of("rondo.accept", "other-columns"));
+        try (files;
+                accepting) {
             return Copy.arguments(
                     given, new PackedTransfers(Survey.of(given, Map.of()).transfers()));
         }

@@ -157,7 +157,7 @@ class CopyValuesTest extends CopyCommands {
             assertSaid("taken as UTC");
 
             load(0, "id,sold\n1,2024-05-01 23:30:00\n", "@sales.parquet");
-            copy(0, "@sales.parquet " + into);
+            copy(0, "@sales.parquet " + into + " --accept other-columns");
             assertSaid("The times in sold of sales have no zone");
             copy(0, "@sales.parquet " + into + " " + advice);
             assertThat(rows(kind, "SELECT sold FROM sales").get(0)).startsWith("2024-05-01 21:30:00");
@@ -261,23 +261,73 @@ class CopyValuesTest extends CopyCommands {
 
     @ParameterizedTest
     @EnumSource
-    void aFileWithoutAColumnOfItsTableIsNamed(Kind kind) throws Exception {
-        int number = 0;
-        for (String rule : List.of("NOT NULL", "UNIQUE", "DEFAULT 1", "CHECK (price > 0)", "")) {
-            String table = "prices" + number++;
-            sql(kind, "CREATE TABLE " + table + " (price int " + rule + "); INSERT INTO " + table + " VALUES (2)");
-            String into = into(kind, table) + " --fail-on-warning ";
-            if (rule.isEmpty()) {
-                assertThat(failure(loadJson(2, into + "--append", "{'error':'busy'}")))
-                        .contains("none of the columns");
-                assertThat(failure(loadJson(2, into + "--replace-rows", "{'error':'busy'}")))
-                        .contains("no column error");
-            }
-            loadJson(rule.isEmpty() ? 0 : 2, into + "--overwrite", "{'error':'busy'}");
-            assertSaid("so --overwrite drops all its columns");
-            assertEquals(List.of(rule.isEmpty() ? "busy" : "2"), rows(kind, "SELECT * FROM " + table));
-        }
-        loadJson(0, into(kind, "prices2") + " --overwrite", "{'error':'busy'}");
+    void aFileWithoutAColumnOfItsTableIsRefused(Kind kind) throws Exception {
+        sql(kind, "CREATE TABLE prices (price int); INSERT INTO prices VALUES (2)");
+        String into = into(kind, "prices") + " --fail-on-warning ";
+        assertThat(failure(loadJson(2, into + "--append", "{'error':'busy'}"))).contains("none of the columns");
+        assertThat(failure(loadJson(2, into + "--replace-rows", "{'error':'busy'}")))
+                .contains("no column error");
+        assertThat(failure(loadJson(2, into + "--overwrite", "{'error':'busy'}")))
+                .contains("--accept other-columns");
+        assertEquals(List.of("2"), rows(kind, "SELECT * FROM prices"));
+        loadJson(0, into + "--overwrite --accept other-columns", "{'error':'busy'}");
+        assertEquals(List.of("busy"), rows(kind, "SELECT * FROM prices"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"@out", "@out --format csv", "@out.parquet", "@out.csv.gz", "@out.jsonl", LAKE})
+    void aWrongFileReplacesNoRowsOfFilesOrOfIceberg(String target) throws Exception {
+        String overwrite = target + " --overwrite";
+        load(0, "id,word\n1,a\n", overwrite);
+        assertThat(failure(load(2, "id,word\n", overwrite))).contains("--accept replaced-by-nothing");
+        assertThat(failure(load(2, "error,reason\nbusy,load\n", overwrite))).contains("--accept other-columns");
+        load(0, "id,word\n", overwrite + " --accept replaced-by-nothing");
+        load(0, "id,word\n", overwrite); // no row is left to lose
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"@out", LAKE})
+    void aRenamedColumnIsNotAppendedToFilesOrToIceberg(String target) throws Exception {
+        load(0, "id,word\n1,a\n", target);
+        assertThat(failure(load(2, "id,term\n2,b\n", target + " --append"))).contains("word", "term", "other-columns");
+        load(0, "id,word,more\n3,c,d\n", target + " --append");
+        load(0, "id,term\n2,b\n", target + " --append --accept other-columns");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void noColumnLosesItsValuesBecauseTheFileLacksIt(Kind kind) throws Exception {
+        sql(
+                kind,
+                "CREATE TABLE fees (id int, fee int, unused int, n int DEFAULT 7); INSERT INTO fees (id, fee) VALUES (1, 2)");
+        String into = into(kind, "fees");
+        assertThat(failure(load(2, "id,n\n3,4\n", into + " --replace-rows"))).contains("values in fee, which");
+        assertThat(failure(load(2, "id,cost\n3,4\n", into + " --append")))
+                .contains("values in fee, which", "brings cost");
+        assertThat(failure(load(2, "id,fee\n", into + " --replace-rows"))).contains("replaced-by-nothing");
+        assertEquals(List.of("1\t2"), rows(kind, "SELECT id, fee FROM fees"));
+        load(0, "id,fee\n3,4\n", into + " --replace-rows");
+        load(0, "id,fee,more\n5,6,7\n", into + " --append");
+        assertEquals(List.of("3\t4", "5\t6"), rows(kind, "SELECT id, fee FROM fees ORDER BY id"));
+    }
+
+    @Test
+    void aRenamedColumnShowsAmongFilesThatWereReadBefore() throws Exception {
+        Path inbox = Files.createDirectory(directory.resolve("in"));
+        String command = "@in @out --incremental @position";
+        Files.writeString(inbox.resolve("1.csv"), "id,word\n1,a\n");
+        copy(0, command);
+        Files.writeString(inbox.resolve("2.csv"), "id,term\n2,b\n");
+        assertThat(failure(copy(2, command))).contains("values in word", "brings term");
+        copy(0, command + " --accept other-columns");
+    }
+
+    @Test
+    void anEmptyTableOfADatabaseReplacesRows() throws Exception {
+        sql(Kind.SQLITE, "CREATE TABLE drained (id int, n int)");
+        load(0, "id,n\n1,2\n", "@all.csv");
+        copy(0, databases.url(Kind.SQLITE) + " @all.csv --tables drained --overwrite");
+        assertEquals(List.of("id,n"), Files.readAllLines(directory.resolve("all.csv")));
     }
 
     @ParameterizedTest
@@ -304,13 +354,15 @@ class CopyValuesTest extends CopyCommands {
     @Test
     void replacingRowsWorksInIcebergAndCreatesATable() throws Exception {
         load(0, "id,n,word\n1,2,a\n", LAKE + " --replace-rows");
+        load(2, "id,n\n3,4\n", LAKE + " --replace-rows");
+        load(0, "id,n\n3,4\n", LAKE + " --replace-rows --accept other-columns");
         load(0, "id,n\n3,4\n", LAKE + " --replace-rows");
         load(2, "id,n\n3,4.5\n", LAKE + " --replace-rows");
         load(2, "id,other\n3,4\n", LAKE + " --replace-rows");
         copy(0, "iceberg:jdbc:sqlite:@lake.db @all.csv --from-schema s");
         assertEquals(List.of("id,n,word", "3,4,"), Files.readAllLines(directory.resolve("all.csv")));
-        load(0, "a,b\n3,4\n", LAKE + " --overwrite --fail-on-warning");
-        assertSaid("drops all its columns");
+        load(0, "a,b\n3,4\n", LAKE + " --overwrite --fail-on-warning --accept other-columns");
+        assertSaid("drop all its rows and columns");
         load(2, "id,n\n3,4\n", "@out --replace-rows");
     }
 

@@ -8,7 +8,6 @@ import io.rondo.commit.output.DiskWaits;
 import io.rondo.commit.output.ForeignOutput;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.OutputTransactions.UnpublishedFile;
-import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.SealedFile;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.data.batch.BatchWriter;
@@ -17,9 +16,13 @@ import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.BucketStorage.PendingFile;
 import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.executed.io.OutputHost;
+import io.rondo.engine.executed.io.ReplacedPartitions;
 import io.rondo.engine.executed.io.TaskOutputs;
 import io.rondo.engine.executed.resources.AttemptTimer.Work;
+import io.rondo.engine.planned.io.EarlierFiles;
+import io.rondo.engine.planned.io.Partitions;
 import io.rondo.engine.planned.physical.StageGraph;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -55,12 +58,12 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
     private final RunningAttempt attempt;
     private final AttemptId id;
     private final JobSubmission submission;
-    private final boolean incremental;
+    private final JobPlan plan;
     private final FileStore store;
     private final Storages storages;
     private final Path scratch;
     private final TaskOutputs writers;
-    private final ReplacedPartitions replaced = new ReplacedPartitions();
+
     private final DiskWaits closing = new DiskWaits();
     /** One for each closed file, by the turn in which its writer closed it: the disk's order differs between runs. */
     private final Map<Integer, OutputFiles> files = new ConcurrentSkipListMap<>();
@@ -77,14 +80,13 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
             RunningAttempt attempt,
             StageGraph graph,
             JobSubmission submission,
-            boolean incremental,
             FileStore store,
             Storages storages,
             Path scratch) {
         this.attempt = attempt;
         this.id = attempt.id();
         this.submission = submission;
-        this.incremental = incremental;
+        this.plan = graph.plan();
         this.store = store;
         this.storages = storages;
         this.scratch = scratch;
@@ -143,33 +145,20 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
     @Override
     public OutputFile create(int output, String path) throws IOException {
         OutputTarget target = submission.outputs().get(output);
-        if (incremental && target.kept() == Kept.OTHER_PARTITIONS) {
-            replaced.writesTo(storages.of(target.uri()), directoryOf(target, path));
-        }
+
         return new TimedOutputFile(listed(output, privateFile(target, path)), attempt.timer());
     }
 
-    private String directoryOf(OutputTarget target, String path) {
-        if (!path.contains("/")) {
-            return target.uri();
-        }
-        String partition = path.substring(0, path.lastIndexOf('/'));
-        if (target.inStore()) {
-            return target.uri() + "/" + partition;
-        }
-        return storages.of(target.uri()) instanceof BucketStorage bucket
-                ? bucket.resolve(target.uri(), partition)
-                : storages.output(target.uri()).resolve(target.uri(), partition);
+    @Override
+    public Map<String, String> settings() {
+        return submission.settings();
     }
 
     @Override
-    public boolean isIncremental() {
-        return incremental;
-    }
-
-    @Override
-    public void replaces(String partition) {
-        replaced.add(partition);
+    public Partitions partitions(int output) {
+        String uri = submission.outputs().get(output).uri();
+        return new EarlierFiles(
+                storages.of(uri), uri, plan.outputs().get(output).files().orElseThrow(), compression());
     }
 
     @Override
@@ -303,16 +292,17 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
         };
     }
 
-    /** Makes all files durable and lists them. Adds to the counters what only the last files tell. */
+    /** Makes all files durable and lists them.  */
     TaskManifest prepare(Map<String, Long> counters) throws IOException {
         attempt.timer().switchTo(Work.WRITING);
         Map<Integer, String> receipts = writers.prepare();
-        replaced.count(counters);
+        ReplacedPartitions.Siblings siblings = writers.siblings();
         closing.await();
         ended = true;
         aborts.clear();
         FaultPoint.ATTEMPT_SEALED.reached();
-        return new TaskManifest(id, List.copyOf(files.values()), counters, receipts);
+        return new TaskManifest(
+                id, List.copyOf(files.values()), counters, receipts, siblings.outdated(), siblings.replaced());
     }
 
     /** Closes all files if they were not prepared; failures to close are only logged. */

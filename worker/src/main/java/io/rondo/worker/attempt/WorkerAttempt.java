@@ -87,14 +87,8 @@ final class WorkerAttempt implements AttemptHost {
         this.scratch = services.scratch().resolve(id.job());
         this.memory = services.memory().open();
         this.shuffles = services.openShuffles(scratch, memory, code.locations());
-        this.outputs = new AttemptOutputs(
-                attempt,
-                graph,
-                code.submission(),
-                !code.file().positions().isEmpty(),
-                services.store(),
-                services.storages(),
-                scratch);
+        this.outputs =
+                new AttemptOutputs(attempt, graph, code.submission(), services.store(), services.storages(), scratch);
     }
 
     Report run() throws Exception {

@@ -106,7 +106,6 @@ class AttemptOutputsTest {
                 new RunningAttempt(new AttemptId("j1-1", StageKind.MAP.stage(), 0, 0), report -> {}),
                 PhysicalPlanner.plan(plan, sizes),
                 submission,
-                false,
                 null,
                 storages,
                 directory);

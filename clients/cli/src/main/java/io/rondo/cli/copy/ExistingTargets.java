@@ -1,6 +1,5 @@
 package io.rondo.cli.copy;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.base.log.Warnings;
 import io.rondo.cli.copy.Transfer.Action;
 import io.rondo.formats.shape.Shape;
@@ -11,6 +10,7 @@ import io.rondo.formats.table.Schema;
 import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
+import io.rondo.formats.table.UnreadFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +35,8 @@ public final class ExistingTargets {
             List<String> present,
             Transfer transfer,
             Optional<OpenValues> values,
-            Set<String> typed)
+            Set<String> typed,
+            Optional<UnreadFiles> unread)
             throws Exception {
         boolean toFiles = !Location.isAddress(given.to());
         boolean exists = present.contains(transfer.target());
@@ -52,10 +53,8 @@ public final class ExistingTargets {
         List<Member> old = Shapes.structOf(target).members();
         Map<String, Member> twins = Shapes.twins(own, old);
         typed.addAll(twins.keySet());
-        if (exists && transfer.action() == Action.REFILL) {
-            requireAllColumns(given, transfer);
-        } else if (exists && transfer.action().replaces() && twins.isEmpty() && !Location.isAddress(given.from())) {
-            tellOfStranger(given, transfer);
+        if ((exists || toFiles) && !given.has("compare")) {
+            LackingColumns.check(given, transfer, old, unread);
         }
         boolean addsFiles = toFiles && !given.has("compare") && !twins.isEmpty();
         if (addsFiles) {
@@ -97,38 +96,6 @@ public final class ExistingTargets {
                         .toList()));
     }
 
-    /** The source's columns that the target's table has too. */
-    private static Set<String> shared(CopyArguments given, Transfer transfer) throws Exception {
-        List<Member> old = given.target().orElseThrow().columnNames(transfer.target()).stream()
-                .map(name -> new Member(name, new Shape.Scalar(String.class)))
-                .toList();
-        return Shapes.twins(Shapes.structOf(transfer.table().schema()).members(), old)
-                .keySet();
-    }
-
-    private static void requireAllColumns(CopyArguments given, Transfer transfer) throws Exception {
-        List<String> lacking = new ArrayList<>(transfer.table().schema().names());
-        lacking.removeAll(shared(given, transfer));
-        if (!lacking.isEmpty()) {
-            throw new IllegalPlan("The table " + transfer.target() + " has no column " + String.join(", ", lacking)
-                    + ", and --replace-rows adds none. Check the source's header, or add the columns to the table.");
-        }
-    }
-
-    /** Such a file is often an error message that a download has saved, or has no header. */
-    private static void tellOfStranger(CopyArguments given, Transfer transfer) throws Exception {
-        if (shared(given, transfer).isEmpty()) {
-            String fact = "The table " + transfer.target() + " has none of the columns of " + transfer.table()
-                    + ", so --overwrite drops all its columns";
-            String advice = ". Check the source's header. With --replace-rows, such a file is refused.";
-            if (given.target().orElseThrow().hasRules(transfer.target())) {
-                Warnings.give(fact + ", with their constraints and defaults" + advice);
-            } else {
-                Warnings.notice(fact + advice);
-            }
-        }
-    }
-
     private static void tellOfFiles(String directory, List<Member> own, List<Member> old, Map<String, Member> twins) {
         List<String> added = own.stream()
                 .filter(column -> !twins.containsKey(column.name()))
@@ -150,7 +117,7 @@ public final class ExistingTargets {
     }
 
     /**
-     * Gives a notice for each table whose columns change. Refuses to append to a table that has none of the source's columns.
+     * Gives a notice for each table whose columns change.
      *
      * @param withPossible whether to name the changes that depend on the values too, since no sink will do so in this process
      */
@@ -184,9 +151,7 @@ public final class ExistingTargets {
             Transfer transfer = existing.get(i);
             Tables.Changes changes = all.get(i);
             if (!changes.certain().isEmpty()) {
-                if (transfer.action().appends()) {
-                    requireSharedColumn(given, transfer);
-                }
+
                 notices.add("The copy changes the table " + transfer.target() + ": "
                         + String.join("; ", changes.certain()) + "."
                         + (transfer.action().replaces() && !given.has("incremental")
@@ -211,12 +176,5 @@ public final class ExistingTargets {
             }
         }
         return existing;
-    }
-
-    private static void requireSharedColumn(CopyArguments given, Transfer transfer) throws Exception {
-        if (shared(given, transfer).isEmpty()) {
-            throw new IllegalPlan("The table " + transfer.target() + " has none of the columns of " + transfer.table()
-                    + ". Check the source's header, or choose another table with --as.");
-        }
     }
 }

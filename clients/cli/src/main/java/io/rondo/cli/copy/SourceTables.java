@@ -17,6 +17,7 @@ import io.rondo.formats.table.Schema;
 import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
+import io.rondo.formats.table.UnreadFiles;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -158,6 +159,11 @@ final class SourceTables {
         } catch (IOException reportedByItsReader) {
             return false;
         }
+    }
+
+    /** Empty unless the source is files that {@link #find} has looked at. */
+    Optional<UnreadFiles> unreadFiles() {
+        return files.map(FileTable.Found::unread);
     }
 
     /** @param isTyped whether the user or the target has given a column its type */

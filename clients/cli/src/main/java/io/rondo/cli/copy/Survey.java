@@ -191,7 +191,8 @@ public final class Survey {
                         + " tell apart. Leave one out with --exclude, and copy it with --tables and --as.");
             }
             typed.addAll(given.declared(table));
-            Transfer transfer = ExistingTargets.typed(given, present, transfer(table, name), values, typed);
+            Transfer transfer =
+                    ExistingTargets.typed(given, present, transfer(table, name), values, typed, source.unreadFiles());
             Shapes.structOf(transfer.table().schema()).members().stream()
                     .filter(column -> column.shape().equals(OpenValues.DOCUMENT))
                     .forEach(column -> documents.add(column.name()));

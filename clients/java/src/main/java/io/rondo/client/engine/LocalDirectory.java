@@ -2,6 +2,7 @@ package io.rondo.client.engine;
 
 import io.rondo.base.disk.Disk;
 import io.rondo.base.disk.ScratchDirectories;
+import io.rondo.engine.data.storage.HiddenNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LocalDirectory implements TemporaryDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(LocalDirectory.class);
-    private static final String PREFIX = "rondo-client-";
+    private static final String PREFIX = HiddenNames.OF_CLIENT;
     private static final String LOCK = "lock";
 
     /**

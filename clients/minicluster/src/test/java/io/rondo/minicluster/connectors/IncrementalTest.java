@@ -316,7 +316,7 @@ class IncrementalTest {
     }
 
     @Test
-    void replacingAPartitionInTheStoreIsReported() throws Exception {
+    void replacingAPartitionInTheStoreIsRefused() throws Exception {
         String out = "rondo:/" + UUID.randomUUID();
         put("in/a", "mon day\n");
         strict().run(ByLine.class, path("in"), out);
@@ -324,7 +324,8 @@ class IncrementalTest {
         strict().run(ByLine.class, path("in"), out);
         put("in/c", "mon day\nmon day\n");
         JobFailed late = assertThrows(JobFailed.class, () -> strict().run(ByLine.class, path("in"), out));
-        assertTrue(late.getMessage().contains("replaces the rows in " + out + "/mon"), late.getMessage());
+        assertEquals("late-rows", late.code());
+        assertTrue(late.getMessage().contains("replace the rows in mon of " + out), late.getMessage());
     }
 
     @Test

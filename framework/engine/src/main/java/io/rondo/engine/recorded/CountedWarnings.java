@@ -85,16 +85,9 @@ public final class CountedWarnings {
                             + new Advice("CsvOptions.withCharset or ", "").inWarning() + "-D rondo.csv=charset=NAME.",
                     rows,
                     rows == 1 ? "row" : "rows",
-                    examples(counters, CounterNames.WINDOWS_1252_FILE, rows, "CSV", " and other files")));
+                    files(counters, rows)));
         }
-        long replaced = counters.getOrDefault(CounterNames.REPLACED_PARTITIONS, 0L);
-        if (replaced > 0) {
-            warnings.add("The job replaces the rows in "
-                    + examples(
-                            counters, CounterNames.REPLACED_PARTITION, replaced, "partitions", " and other partitions")
-                    + ", but its input is incremental, so rows that earlier runs put there are not read again. To keep"
-                    + " them beside late rows, append instead of overwriting partitions.");
-        }
+
         warnings.addAll(texts(counters));
         return warnings;
     }
@@ -117,8 +110,9 @@ public final class CountedWarnings {
         return texts;
     }
 
-    /** The places that counters with this prefix name, which may account for less than the total. */
-    private static String examples(Map<String, Long> counters, String prefix, long total, String none, String more) {
+    /** The files that counters name, which may account for less than all rows. */
+    private static String files(Map<String, Long> counters, long total) {
+        String prefix = CounterNames.WINDOWS_1252_FILE;
         List<String> places = new ArrayList<>();
         long elsewhere = total;
         for (var counter : new TreeMap<>(counters).entrySet()) {
@@ -127,6 +121,6 @@ public final class CountedWarnings {
                 elsewhere -= counter.getValue();
             }
         }
-        return places.isEmpty() ? none : String.join(", ", places) + (elsewhere > 0 ? more : "");
+        return places.isEmpty() ? "CSV" : String.join(", ", places) + (elsewhere > 0 ? " and other files" : "");
     }
 }

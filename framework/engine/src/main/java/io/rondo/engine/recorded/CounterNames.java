@@ -22,12 +22,6 @@ public final class CounterNames {
     /** Begins a counter of those among these rows that one file has. A job has it for a few files only. */
     public static final String WINDOWS_1252_FILE = WINDOWS_1252_ROWS + " in ";
 
-    /** The counter of the partitions with rows that an incremental job overwrites, once for each task that writes there. */
-    public static final String REPLACED_PARTITIONS = "rondo.replaced-partitions";
-
-    /** Begins a counter that names one of these partitions. A job has it for a few only. */
-    public static final String REPLACED_PARTITION = REPLACED_PARTITIONS + " in ";
-
     /** The counter of the files whose beginning a map has read. */
     public static final String INPUT_FILES = "rondo.map-input-files";
 
@@ -64,25 +58,16 @@ public final class CounterNames {
 
     /** {@link #WINDOWS_1252_FILE}, and as much of the end of a file's URI as a name has room for. */
     public static String ofWindows1252File(String uri) {
-        return example(WINDOWS_1252_FILE, uri);
-    }
-
-    /** The same for {@link #REPLACED_PARTITION}. */
-    public static String ofReplacedPartition(String partition) {
-        return example(REPLACED_PARTITION, partition);
-    }
-
-    private static String example(String prefix, String place) {
-        String name = prefix + place;
-        for (int chars = place.length(); !CounterLimits.isShort(name); chars--) {
-            name = prefix + "…" + Excerpt.end(place, chars);
+        String name = WINDOWS_1252_FILE + uri;
+        for (int chars = uri.length(); !CounterLimits.isShort(name); chars--) {
+            name = WINDOWS_1252_FILE + "…" + Excerpt.end(uri, chars);
         }
         return name;
     }
 
-    /** Whether a counter names a file or a partition as an example. */
+    /** Whether a counter names a file as an example. */
     public static boolean isExample(String name) {
-        return name.startsWith(WINDOWS_1252_FILE) || name.startsWith(REPLACED_PARTITION);
+        return name.startsWith(WINDOWS_1252_FILE);
     }
 
     /** Whether a counter belongs to a program, and not to the engine. */

@@ -367,9 +367,15 @@ final class PlanRecorder implements Plan {
         }
         Destination<?, ?> typed = sink instanceof Output<?, ?> files
                 ? new Output<>(
-                        files.path(), files.format().forValues(types.rawValueClass()), files.mode(), files.singleFile())
+                        files.path(),
+                        files.format().forValues(types.rawValueClass()),
+                        files.mode(),
+                        files.singleFile(),
+                        files.partitions())
                 : sink;
-        outputs.add(new OutputPlan<>(outputName, main, typed, types, directory));
+        OutputPlan<?, ?> output = new OutputPlan<>(outputName, main, typed, types, directory);
+        output.namedPartitions(); // refuses those that do not fit the columns
+        outputs.add(output);
     }
 
     /** @param otherwise the job's name if the program sets none */

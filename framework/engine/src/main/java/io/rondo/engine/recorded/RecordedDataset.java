@@ -610,7 +610,11 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
         Flow written = use("write", sink);
         var directories = new ColumnDirectories(columns, (Function1<Object, List<?>>) values);
         Output<?, ?> files = new Output<>(
-                sink.path(), sink.format().withoutColumns(List.copyOf(columns)), sink.mode(), sink.singleFile());
+                sink.path(),
+                sink.format().withoutColumns(List.copyOf(columns)),
+                sink.mode(),
+                sink.singleFile(),
+                sink.partitions());
         flow.plan().write(written, files, Optional.of(directories));
         return new RecordedDataset<>(this);
     }

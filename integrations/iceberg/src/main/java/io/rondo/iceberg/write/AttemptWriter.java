@@ -11,7 +11,6 @@ import io.rondo.formats.row.BadValue;
 import java.io.Closeable;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -75,7 +74,7 @@ class AttemptWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judge {
             }
             Object[] values = (Object[]) columns.value().apply(value);
             if (file == null) {
-                file = new OpenFile(format, files, dataFile(begun++), partition);
+                beginFile();
             }
             file.write(values);
             if (file.isFull()) {
@@ -84,6 +83,10 @@ class AttemptWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judge {
         } catch (IOException | RuntimeException e) {
             throw failed(e, value);
         }
+    }
+
+    final void beginFile() throws IOException {
+        file = new OpenFile(format, files, dataFile(begun++), partition);
     }
 
     @Override
@@ -233,25 +236,33 @@ class AttemptWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judge {
     static final class ByPartition<R> extends AttemptWriter<R> implements PartitionedWriter<Object, R> {
         private final Partitioner partitioner;
         private final PartitionSpec spec;
-        private final List<String> partitions = new ArrayList<>();
+        private final List<String> named;
 
         ByPartition(TableTarget target, Table table, Attempt attempt, UnaryOperator<Exception> worded) {
             super(target, table, attempt, worded);
             this.partitioner = new Partitioner(table.spec(), columns);
             this.spec = table.spec();
+            this.named = target.namedPartitions(spec);
         }
 
         @Override
-        public void begin(String next) throws Exception {
-            super.begin(next);
-            partitions.add(next);
+        public String pathOf(String partition) {
+            return target.mode() == Mode.OVERWRITE_PARTITIONS
+                    ? PartitionPaths.of(Partitioner.parse(partition, spec), spec)
+                    : "";
         }
 
         @Override
-        public List<String> replaced() throws Exception {
-            return target.mode() == Mode.OVERWRITE_PARTITIONS && !partitions.isEmpty()
-                    ? Overwrites.withRows(target.address(), target.branch(), spec, partitions)
-                    : List.of();
+        public List<String> namedPartitions() {
+            return named;
+        }
+
+        @Override
+        public void empty(List<String> paths) throws Exception {
+            for (String text : PartitionPaths.withRows(target, paths).values()) {
+                begin(text);
+                beginFile();
+            }
         }
 
         @Override

@@ -2,32 +2,21 @@ package io.rondo.iceberg.write;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.planned.io.ConnectorRefusal;
-import io.rondo.iceberg.catalog.ManifestThreads;
 import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.iceberg.catalog.TableAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.iceberg.ContentFile;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DataOperations;
-import org.apache.iceberg.ManifestFiles;
-import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotChanges;
-import org.apache.iceberg.StructLike;
 import org.apache.iceberg.Table;
-import org.apache.iceberg.expressions.Expression;
-import org.apache.iceberg.expressions.Expressions;
-import org.apache.iceberg.expressions.ManifestEvaluator;
-import org.apache.iceberg.io.CloseableIterable;
-import org.apache.iceberg.util.NaNUtil;
-import org.apache.iceberg.util.ParallelIterable;
 import org.apache.iceberg.util.PartitionSet;
 
 /** What an overwrite would replace, and the reasons to refuse it. */
@@ -77,64 +66,6 @@ final class Overwrites {
                         + " changed rows that it would replace. Run it again if they may be replaced.");
             }
         }
-    }
-
-    /**
-     * The paths, such as {@code day=2025-03-01}, of those partitions that have data files. Reads only the manifests
-     * whose bounds include one.
-     *
-     * @param partitions as {@link Partitioner} gives them
-     */
-    static List<String> withRows(TableAddress address, TargetBranch branch, PartitionSpec spec, List<String> partitions)
-            throws Exception {
-        Set<String> found = new TreeSet<>();
-        try (OpenCatalog catalog = OpenCatalog.toRead(address.catalog())) {
-            Table table = catalog.load(address);
-            Snapshot current = branch.head(table);
-            if (current == null) {
-                return List.of();
-            }
-            PartitionSet written = PartitionSet.create(table.specs());
-            List<ManifestEvaluator> filters = new ArrayList<>();
-            for (String text : Set.copyOf(partitions)) {
-                StructLike partition = Partitioner.parse(text, spec);
-                written.add(spec.specId(), partition);
-                filters.add(ManifestEvaluator.forPartitionFilter(equalTo(partition, spec), spec, true));
-            }
-            try (ManifestThreads threads = new ManifestThreads()) {
-                Iterable<CloseableIterable<DataFile>> manifests = () -> current.dataManifests(table.io()).stream()
-                        .filter(manifest -> manifest.partitionSpecId() == spec.specId()
-                                && filters.stream().anyMatch(filter -> filter.eval(manifest)))
-                        .<CloseableIterable<DataFile>>map(
-                                manifest -> ManifestFiles.read(manifest, table.io(), table.specs())
-                                        .select(List.of("partition", "record_count"))
-                                        .filterPartitions(written))
-                        .iterator();
-                try (CloseableIterable<DataFile> files = new ParallelIterable<>(manifests, threads.pool())) {
-                    files.forEach(file -> found.add(spec.partitionToPath(file.partition())));
-                }
-            } catch (RuntimeException e) {
-                throw catalog.worded(e);
-            }
-        }
-        return List.copyOf(found);
-    }
-
-    /** A filter on the fields of the partitioning, not on the table's columns. */
-    private static Expression equalTo(StructLike partition, PartitionSpec spec) {
-        Expression all = Expressions.alwaysTrue();
-        for (int i = 0; i < partition.size(); i++) {
-            String field = spec.fields().get(i).name();
-            Object value = partition.get(i, Object.class);
-            if (value == null) {
-                all = Expressions.and(all, Expressions.isNull(field));
-            } else if (NaNUtil.isNaN(value)) {
-                all = Expressions.and(all, Expressions.isNaN(field));
-            } else {
-                all = Expressions.and(all, Expressions.equal(field, value));
-            }
-        }
-        return all;
     }
 
     private static List<Snapshot> snapshotsAfter(Table table, Snapshot current, Long start) {

@@ -73,14 +73,32 @@ final class Partitioner {
         StringBuilder text = new StringBuilder();
         for (Part part : parts) {
             Object value = part.value.apply(record);
-            if (value == null) {
-                text.append('-');
-            } else {
+            if (value != null) {
                 requireFit(value, part);
-                HEX.formatHex(text.append('.'), ByteBuffers.toByteArray(Conversions.toByteBuffer(part.type, value)));
             }
+            append(value, part.type, text);
         }
         return text.toString();
+    }
+
+    /** The text for the values of a file's partition. */
+    static String textOf(StructLike partition, PartitionSpec spec) {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < partition.size(); i++) {
+            append(
+                    partition.get(i, Object.class),
+                    spec.partitionType().fields().get(i).type(),
+                    text);
+        }
+        return text.toString();
+    }
+
+    private static void append(Object value, Type type, StringBuilder text) {
+        if (value == null) {
+            text.append('-');
+        } else {
+            HEX.formatHex(text.append('.'), ByteBuffers.toByteArray(Conversions.toByteBuffer(type, value)));
+        }
     }
 
     /** The library would notice these only when it writes a manifest, which is after the decision. */

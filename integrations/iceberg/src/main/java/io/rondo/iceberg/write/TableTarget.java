@@ -3,6 +3,7 @@ package io.rondo.iceberg.write;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.SinkWriter;
+import io.rondo.engine.planned.io.Partitions;
 import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.engine.planned.runs.Evidence.Fate;
@@ -13,6 +14,7 @@ import io.rondo.iceberg.catalog.StorageIo;
 import io.rondo.iceberg.catalog.SupportedTables;
 import io.rondo.iceberg.catalog.TableAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
@@ -49,6 +51,7 @@ import org.apache.iceberg.types.Types.NestedField;
  *
  * @param creation present if a missing table is created
  * @param upsert present in that mode
+ * @param named the values of the partitions that the job replaces even without rows
  */
 public record TableTarget(
         TableAddress address,
@@ -57,7 +60,8 @@ public record TableTarget(
         Optional<Creation> creation,
         Optional<Upsert> upsert,
         TargetBranch branch,
-        Columns columns)
+        Columns columns,
+        List<List<?>> named)
         implements TrackedSink {
     /** What the sink does to the table's columns. */
     public enum Columns {
@@ -79,18 +83,33 @@ public record TableTarget(
             throw new IllegalPlan(
                     "A delete cannot create its table, since it knows only the key. Leave out creatingTable.");
         }
-        return new TableTarget(address, row, mode, Optional.of(table), upsert, branch, columns);
+        return new TableTarget(address, row, mode, Optional.of(table), upsert, branch, columns, named);
+    }
+
+    public TableTarget replacing(List<?> partition) {
+        if (mode != Mode.OVERWRITE_PARTITIONS) {
+            throw new IllegalPlan("Only overwritePartitions takes replacingPartition.");
+        }
+        List<List<?>> all = new ArrayList<>(named);
+        all.add(partition);
+        return new TableTarget(address, row, mode, creation, upsert, branch, columns, List.copyOf(all));
+    }
+
+    /** Throws {@link IllegalPlan} if they do not fit the partitioning. */
+    List<String> namedPartitions(PartitionSpec spec) {
+        return named.stream().map(values -> PartitionPaths.named(spec, values)).toList();
     }
 
     public TableTarget on(TargetBranch other) {
-        return new TableTarget(address, row, mode, creation, upsert, other, columns);
+        return new TableTarget(address, row, mode, creation, upsert, other, columns, named);
     }
 
     public TableTarget addingColumns() {
         if (onlyDeletes()) {
             throw new IllegalPlan("A delete writes no column, and so adds none. Leave out addingColumns.");
         }
-        return new TableTarget(address, row, mode, creation, upsert, branch, mirrors() ? columns : Columns.ADDED);
+        return new TableTarget(
+                address, row, mode, creation, upsert, branch, mirrors() ? columns : Columns.ADDED, named);
     }
 
     public TableTarget mirroring() {
@@ -104,12 +123,13 @@ public record TableTarget(
                 creation.or(() -> Optional.of(new Creation(List.of(), Map.of()))),
                 upsert,
                 branch,
-                Columns.MIRRORED);
+                Columns.MIRRORED,
+                named);
     }
 
     /** The same mirror, which makes no column optional that it writes. */
     public TableTarget keepingRequired() {
-        return new TableTarget(address, row, mode, creation, upsert, branch, Columns.MIRRORED_KEEPING_REQUIRED);
+        return new TableTarget(address, row, mode, creation, upsert, branch, Columns.MIRRORED_KEEPING_REQUIRED, named);
     }
 
     @Override
@@ -222,6 +242,29 @@ public record TableTarget(
     }
 
     @Override
+    public boolean hasRowsToReplace() throws Exception {
+        try (OpenCatalog catalog = connect()) {
+            Optional<Table> table = find(catalog);
+            return table.isPresent()
+                    && (mode == Mode.OVERWRITE
+                            ? History.of(table.get(), branch).hadRows()
+                            : !named.isEmpty()
+                                    && !PartitionPaths.withRows(
+                                                    this,
+                                                    namedPartitions(table.get().spec()))
+                                            .isEmpty());
+        }
+    }
+
+    @Override
+    public Optional<Partitions> replacedPartitions() {
+        return mode == Mode.OVERWRITE_PARTITIONS
+                ? Optional.of(paths ->
+                        List.copyOf(PartitionPaths.withRows(this, paths).keySet()))
+                : Optional.empty();
+    }
+
+    @Override
     public Effect effect() {
         return switch (mode) {
             case APPEND -> Effect.ADDS;
@@ -300,7 +343,7 @@ public record TableTarget(
         if (upsert.isEmpty() || onlyDeletes()) {
             throw new IllegalPlan("Only an upsert takes " + method + ". Begin with upsert(TYPE, KEY).");
         }
-        return new TableTarget(address, row, mode, creation, upsert.map(change), branch, columns);
+        return new TableTarget(address, row, mode, creation, upsert.map(change), branch, columns, named);
     }
 
     boolean onlyDeletes() {
@@ -328,8 +371,8 @@ public record TableTarget(
     /** For the sinks with these names, if they are of this catalog. Their receipt has all else that publishing needs. */
     public Optional<TableTarget> standIn(String names) {
         return address.siblingIn(names, " (")
-                .map(other ->
-                        new TableTarget(other, row, Mode.APPEND, creation, Optional.empty(), branch, Columns.KEPT));
+                .map(other -> new TableTarget(
+                        other, row, Mode.APPEND, creation, Optional.empty(), branch, Columns.KEPT, List.of()));
     }
 
     /** Equal for sinks that name one table alike. It may hold the secrets of a URL. */
@@ -482,6 +525,7 @@ public record TableTarget(
         if (mode == Mode.OVERWRITE_PARTITIONS && spec.isUnpartitioned()) {
             throw new IllegalPlan("The table has no partitions to overwrite. To replace all its rows, use overwrite.");
         }
+        namedPartitions(spec);
     }
 
     private static Set<String> terms(PartitionSpec spec) {

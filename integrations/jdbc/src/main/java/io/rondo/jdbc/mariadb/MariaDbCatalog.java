@@ -31,10 +31,9 @@ final class MariaDbCatalog extends Catalog {
             FROM information_schema.referential_constraints WHERE unique_constraint_schema = coalesce(?, database())""";
 
     /** MariaDB spells a missing default as NULL. */
-    private static final String RULES = """
-            SELECT 1 FROM (SELECT table_schema, table_name FROM information_schema.table_constraints UNION ALL
-              SELECT table_schema, table_name FROM information_schema.columns WHERE is_nullable = 'NO' OR column_default <> 'NULL') rules
-            WHERE table_schema = coalesce(?, database()) AND table_name = ?""";
+    private static final String WITHOUT_DEFAULT = """
+            SELECT column_name FROM information_schema.columns WHERE table_schema = coalesce(?, database()) AND table_name = ?
+              AND coalesce(column_default, 'NULL') = 'NULL' AND extra NOT REGEXP 'auto_increment|GENERATED' ORDER BY ordinal_position""";
 
     private static final String COLUMNS = "SELECT table_name, column_name FROM information_schema.columns"
             + " WHERE table_schema = coalesce(?, database()) AND ";
@@ -102,8 +101,9 @@ final class MariaDbCatalog extends Catalog {
     }
 
     @Override
-    public boolean hasRules(Relation table, Optional<String> schema, String name) throws SQLException {
-        return !table.session().texts(RULES, schema.orElse(null), name).isEmpty();
+    public List<String> columnsWithoutDefault(Relation table, Optional<String> schema, String name)
+            throws SQLException {
+        return table.session().texts(WITHOUT_DEFAULT, schema.orElse(null), name);
     }
 
     @Override

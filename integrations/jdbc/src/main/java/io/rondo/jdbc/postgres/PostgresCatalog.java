@@ -41,10 +41,9 @@ final class PostgresCatalog extends Catalog {
             JOIN pg_class p ON p.oid = confrelid JOIN pg_namespace n ON n.oid = p.relnamespace
             WHERE nspname = coalesce(CAST(? AS text), current_schema())""";
 
-    private static final String RULES = """
-            SELECT 1 FROM to_regclass(?) t WHERE EXISTS (SELECT FROM pg_constraint WHERE conrelid = t)
-              OR EXISTS (SELECT FROM pg_index WHERE indrelid = t AND indisunique)
-              OR EXISTS (SELECT FROM pg_attribute WHERE attrelid = t AND attnum > 0 AND NOT attisdropped AND (attnotnull OR atthasdef))""";
+    private static final String WITHOUT_DEFAULT = """
+            SELECT attname FROM pg_attribute JOIN pg_type t ON t.oid = atttypid WHERE attrelid = to_regclass(?) AND attnum > 0
+              AND NOT attisdropped AND NOT atthasdef AND attidentity = '' AND typdefault IS NULL ORDER BY attnum""";
 
     private static final String IN_SCHEMA = """
              JOIN pg_namespace n ON n.oid = c.relnamespace
@@ -158,8 +157,9 @@ final class PostgresCatalog extends Catalog {
     }
 
     @Override
-    public boolean hasRules(Relation table, Optional<String> schema, String name) throws SQLException {
-        return !ask(table, RULES).isEmpty();
+    public List<String> columnsWithoutDefault(Relation table, Optional<String> schema, String name)
+            throws SQLException {
+        return ask(table, WITHOUT_DEFAULT);
     }
 
     @Override

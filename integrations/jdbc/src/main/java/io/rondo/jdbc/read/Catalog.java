@@ -113,9 +113,10 @@ public class Catalog {
         return false;
     }
 
-    /** Whether it has constraints or defaults. The name is the table's bare one. */
-    public boolean hasRules(Relation table, Optional<String> schema, String name) throws SQLException {
-        return false;
+    /** The columns that the database leaves null in a row that lacks them. The name is the table's bare one. */
+    public List<String> columnsWithoutDefault(Relation table, Optional<String> schema, String name)
+            throws SQLException {
+        return List.of();
     }
 
     /** The number of its pages; 0 unless TABLESAMPLE can take some of them. */

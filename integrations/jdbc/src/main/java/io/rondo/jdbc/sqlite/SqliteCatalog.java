@@ -9,7 +9,6 @@ import io.rondo.jdbc.read.CatalogNotices;
 import io.rondo.jdbc.read.CatalogNotices.Check;
 import io.rondo.jdbc.read.Clause;
 import io.rondo.jdbc.read.Relation;
-import io.rondo.jdbc.sql.SqlWords;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -23,9 +22,10 @@ final class SqliteCatalog extends Catalog {
             FROM pragma_foreign_keys, pragma_table_list c, pragma_foreign_key_list(c.name) k, pragma_table_list p
             WHERE foreign_keys AND p.name = k.[table] COLLATE NOCASE""";
 
-    private static final String RULES = """
-            SELECT 1 FROM pragma_table_info(?1) WHERE [notnull] OR pk OR dflt_value IS NOT NULL
-            UNION SELECT 1 FROM pragma_index_list(?1) WHERE [unique] UNION SELECT 1 FROM pragma_foreign_key_list(?1)""";
+    /** A key of integers numbers its rows itself. Generated columns are not listed. */
+    private static final String WITHOUT_DEFAULT = """
+            SELECT name FROM pragma_table_info(?)
+            WHERE upper(coalesce(dflt_value, 'NULL')) = 'NULL' AND NOT (pk AND upper(type) = 'INTEGER')""";
 
     private static final String GENERATED_COLUMNS =
             "SELECT t.name, c.name FROM pragma_table_list t, pragma_table_xinfo(t.name) c"
@@ -78,11 +78,9 @@ final class SqliteCatalog extends Catalog {
     }
 
     @Override
-    public boolean hasRules(Relation table, Optional<String> schema, String name) throws SQLException {
-        List<String> definition =
-                table.session().texts("SELECT sql FROM sqlite_master WHERE type = 'table' AND name = ?", name);
-        return !table.session().texts(RULES, name).isEmpty()
-                || !SqlWords.checks(String.join(" ", definition)).isEmpty();
+    public List<String> columnsWithoutDefault(Relation table, Optional<String> schema, String name)
+            throws SQLException {
+        return table.session().texts(WITHOUT_DEFAULT, name);
     }
 
     @Override

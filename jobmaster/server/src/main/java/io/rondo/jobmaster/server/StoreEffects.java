@@ -19,9 +19,12 @@ import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.OutputKind;
 import io.rondo.dfs.model.SealedFile;
 import io.rondo.dfs.model.StoreUri;
+import io.rondo.dfs.storage.RondoStorage;
+import io.rondo.engine.planned.listing.ListedOutput;
 import io.rondo.jobmaster.client.protocol.ExternalDecisions;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.StalePartitions;
 import io.rondo.jobmaster.client.protocol.SuccessFile;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.jobmaster.server.core.JobCommand;
@@ -93,6 +96,7 @@ final class StoreEffects {
             List<List<SealedFile>> written = sealedFiles(job);
             for (int i = 0; i < outputs.size(); i++) {
                 if (outputs.get(i).inStore()) {
+                    requireNoArrival(job, i);
                     List<SealedFile> files = written.get(i);
                     if (!outputs.get(i).singleFile()) {
                         files.add(success(job, files, transactions));
@@ -105,15 +109,26 @@ final class StoreEffects {
         });
     }
 
+    private void requireNoArrival(StoreJob job, int output) {
+        try {
+            ListedOutput.requireUnchanged(job.submission().settings(), output, uri -> new RondoStorage(store));
+        } catch (IOException e) {
+            throw new RondoException(
+                    ErrorKind.RETRYABLE, ErrorCode.STORE_UNREACHABLE, "An output cannot be listed: " + e, e);
+        }
+    }
+
     /** The files of each output. Of a million manifests, the counters alone would take a gigabyte. */
     private List<List<SealedFile>> sealedFiles(StoreJob job) {
         List<List<SealedFile>> files = new ArrayList<>();
         job.submission().outputs().forEach(output -> files.add(new ArrayList<>()));
         AtomicLong bytes = new AtomicLong();
+        StalePartitions stale = new StalePartitions();
         for (ChunkRef ref : job.manifests()) {
             TaskManifest.checkLength(ref);
             requireMemory(bytes.get() + ref.length());
             TaskManifest.read(ref, store::readChunk, piece -> {
+                stale.add(piece);
                 for (TaskManifest.OutputFiles output : piece.outputs()) {
                     files.get(output.output()).addAll(output.sealed());
                     bytes.addAndGet(output.sealed().stream()
@@ -123,6 +138,7 @@ final class StoreEffects {
                 requireMemory(bytes.get());
             });
         }
+        stale.requireNone();
         return files;
     }
 

@@ -35,6 +35,16 @@ public enum Finding {
     DEFINE_DIFFERS,
     /** The code uses the default time zone and adds to a target, whose rows may be in the submitter's zone or in the workers'. */
     ZONE_AMBIGUOUS,
+    /** Files without rows would take the place of a target's rows. */
+    REPLACED_BY_NOTHING,
+    /** A copy's source lacks columns of its target, whose values would be lost or go to another column. */
+    OTHER_COLUMNS,
+    /** An incremental job would replace a partition, whose rows it does not read again. */
+    LATE_ROWS,
+    /** A job replaces a partition in one output, and would leave its old rows in another. */
+    STALE_PARTITION,
+    /** An input directory holds a job's output beside its own files. */
+    INPUT_HOLDS_OUTPUT,
     ;
 
     /** The code of the error, and the word for {@code --accept}, such as {@code input-all-bad}. */

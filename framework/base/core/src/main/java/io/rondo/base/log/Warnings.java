@@ -53,6 +53,12 @@ public final class Warnings {
         }
     }
 
+    /** Whether the job of this thread accepts a finding, for a check that runs where no job is watched. */
+    public static boolean accepts(Finding finding) {
+        Watch watch = WATCH.get();
+        return watch != null && watch.accepts.contains(finding);
+    }
+
     /** Tells the user of a doubt. A command prints each warning once. */
     public static void give(String message) {
         Watch watch = WATCH.get();

@@ -86,6 +86,9 @@ public interface BucketStorage extends Storage {
     /** Makes the object appear. Returns false if the upload is not pending: it has been completed or aborted. */
     boolean complete(Upload upload, List<String> parts) throws IOException;
 
+    /** The same, but it also returns false, and leaves the object alone, if the key is taken. */
+    boolean completeIfAbsent(Upload upload, List<String> parts) throws IOException;
+
     /** Does nothing if the upload is not pending. */
     void abort(Upload upload) throws IOException;
 

@@ -26,6 +26,9 @@ public final class HiddenNames {
     /** Where the output lies in either of these two directories. */
     public static final String SET_ASIDE = "/out";
 
+    /** Begins the name of a local directory for the outputs that only later jobs of the same client read. */
+    public static final String OF_CLIENT = "rondo-client-";
+
     private static final Pattern OF_ADDITION = Pattern.compile("(?s)\\.(.+)\\.rondo-" + ADDING + "[^.]+");
 
     private static final Pattern LITTER =
@@ -61,6 +64,11 @@ public final class HiddenNames {
         return bytes.length <= MAX_NAME
                 ? name
                 : "long-" + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Whether a URI lies in a directory for the outputs that only later jobs of the same client read. */
+    public static boolean isTemporary(String uri) {
+        return uri.contains("/" + OF_CLIENT) || uri.contains("/.rondo/temporary/");
     }
 
     /** Whether an entry is one of the files that desktops and NFS leave in any directory. */

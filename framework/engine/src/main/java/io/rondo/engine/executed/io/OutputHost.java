@@ -1,8 +1,11 @@
 package io.rondo.engine.executed.io;
 
 import io.rondo.api.io.OutputFile;
+import io.rondo.engine.planned.io.Partitions;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 
 /** What an engine gives the {@link TaskOutputs} of one attempt. */
 public interface OutputHost {
@@ -28,12 +31,15 @@ public interface OutputHost {
         return false;
     }
 
-    /** Whether the job reads only what is new, so that it is told of the partitions that a sink {@link #replaces}. */
-    default boolean isIncremental() {
-        return false;
+    /** The job's settings, which say how it may replace partitions. */
+    default Map<String, String> settings() {
+        return Map.of();
     }
 
-    default void replaces(String partition) {}
+    /** Those of a directory that the job writes. */
+    default Partitions partitions(int output) {
+        return paths -> List.of();
+    }
 
     /** An existing directory for temporary files. */
     Path scratch() throws IOException;

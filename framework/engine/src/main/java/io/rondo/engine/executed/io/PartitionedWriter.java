@@ -14,8 +14,12 @@ public interface PartitionedWriter<K, V> extends SinkWriter<K, V> {
     /** Called before the records of each partition. */
     void begin(String partition) throws Exception;
 
-    /** Names, for people, those of the partitions so far whose rows the job's commit would replace. */
-    default List<String> replaced() throws Exception {
-        return List.of();
-    }
+    /** The path of a partition, as {@link io.rondo.engine.planned.io.Partitions} has it. */
+    String pathOf(String partition);
+
+    /** The paths of the partitions that the program has named as those that the job replaces. */
+    List<String> namedPartitions();
+
+    /** Makes the commit remove the rows of the partitions with these paths. */
+    void empty(List<String> paths) throws Exception;
 }

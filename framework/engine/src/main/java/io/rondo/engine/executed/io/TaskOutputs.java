@@ -46,6 +46,7 @@ public final class TaskOutputs implements Closeable {
     private final int task;
     private final OutputHost host;
     private final OpenOutput[] open;
+    private final ReplacedPartitions replaced;
     private final Map<Integer, String> receipts = new TreeMap<>();
     /** Open files and writers, the last first. A writer may hold memory outside the heap, so all are closed. */
     private final Deque<Closeable> resources = new ArrayDeque<>();
@@ -60,6 +61,7 @@ public final class TaskOutputs implements Closeable {
         this.stage = stage;
         this.task = task;
         this.host = host;
+        this.replaced = new ReplacedPartitions(graph.plan(), host);
         this.open = new OpenOutput[graph.plan().outputs().size()];
     }
 
@@ -107,7 +109,7 @@ public final class TaskOutputs implements Closeable {
     }
 
     private OpenOutput toFile(int output, OutputPlan<Object, Object> plan) throws IOException {
-        Part part = part(output, plan, "");
+        Part part = part(output, plan, "", List.of());
         RecordWriter<Object, Object> writer = part.writer;
         return new OpenOutput(
                 (key, value) -> {
@@ -167,13 +169,26 @@ public final class TaskOutputs implements Closeable {
             }
         };
         return new OpenOutput(emitter, Optional.empty(), () -> {
+            List<String> named = plan.namedPartitions();
             for (DirectoryBuffer.Directory directory; (directory = buffer.take()) != null; ) {
-                Part part = part(output, plan, directory.path() + "/");
+                Part part = part(output, plan, directory.path(), named);
                 directory.copyTo((key, value) -> write(part.writer, key, value), host::progress);
                 release(part.writer, part.file);
             }
             release(buffer);
+            for (String path : toEmpty(output, named)) {
+                Part part = part(output, plan, path, named);
+                release(part.writer, part.file);
+            }
         });
+    }
+
+    /**
+     * The first task writes a file without records to each named partition that has old rows and none of its own. Every kind of
+     * target then replaces that partition as it does any other.
+     */
+    private List<String> toEmpty(int output, List<String> named) {
+        return task == 0 ? replaced.addNamed(output, named) : List.of();
     }
 
     private static String directory(Function1<Object, String> names, Object value) {
@@ -184,13 +199,18 @@ public final class TaskOutputs implements Closeable {
         }
     }
 
-    private Part part(int output, OutputPlan<Object, Object> plan, String prefix) throws IOException {
+    private Part part(int output, OutputPlan<Object, Object> plan, String directory, List<String> named)
+            throws IOException {
         var files = plan.files().orElseThrow();
         OutputFormat<Object, Object> format =
                 files.singleFile() ? files.format() : CompressedOutput.bySetting(files.format(), host.compression());
-        String path = prefix + graph.partName(stage, task, output) + format.suffix();
-        DeferredFile file = held(new DeferredFile(() -> host.create(output, path)));
-        if (!prefix.isEmpty() || !host.adds(output)) {
+        String path =
+                (directory.isEmpty() ? "" : directory + "/") + graph.partName(stage, task, output) + format.suffix();
+        DeferredFile file = held(new DeferredFile(() -> {
+            replaced.add(output, directory, named);
+            return host.create(output, path);
+        }));
+        if (!directory.isEmpty() || !host.adds(output)) {
             file.create();
         }
         return new Part(held(format.open(file)), file);
@@ -219,12 +239,12 @@ public final class TaskOutputs implements Closeable {
             release(writer);
         });
         return writer instanceof PartitionedWriter<Object, Object> partitioned
-                ? byPartition(plan, partitioned, direct)
+                ? byPartition(output, plan, partitioned, direct)
                 : direct;
     }
 
     private OpenOutput byPartition(
-            OutputPlan<Object, Object> plan, PartitionedWriter<Object, Object> writer, OpenOutput direct)
+            int output, OutputPlan<Object, Object> plan, PartitionedWriter<Object, Object> writer, OpenOutput direct)
             throws IOException {
         String sink = plan.destination().name();
         DirectoryBuffer buffer = held(new DirectoryBuffer(plan.types(), host.scratch(), name -> name));
@@ -238,6 +258,7 @@ public final class TaskOutputs implements Closeable {
         return new OpenOutput(emitter, Optional.empty(), () -> {
             for (DirectoryBuffer.Directory partition; (partition = buffer.take()) != null; ) {
                 String name = partition.path();
+                replaced.add(output, writer.pathOf(name), writer.namedPartitions());
                 ConnectorFailure.calling(sink, () -> {
                     writer.begin(name);
                     return null;
@@ -245,9 +266,11 @@ public final class TaskOutputs implements Closeable {
                 partition.copyTo(direct.emitter::emit, host::progress);
             }
             release(buffer);
-            if (host.isIncremental()) {
-                ConnectorFailure.calling(sink, writer::replaced).forEach(name -> host.replaces(sink + " at " + name));
-            }
+            List<String> emptied = toEmpty(output, writer.namedPartitions());
+            ConnectorFailure.calling(sink, () -> {
+                writer.empty(emptied);
+                return null;
+            });
             direct.end.close();
         });
     }
@@ -276,7 +299,13 @@ public final class TaskOutputs implements Closeable {
                 output.end.close();
             }
         }
+        replaced.requireNoLateRows();
         return receipts;
+    }
+
+    /** Looks at the outputs that share their input. Called after {@link #prepare}. */
+    public ReplacedPartitions.Siblings siblings() {
+        return replaced.siblings();
     }
 
     /** Closes all that was not prepared, even if some of it fails to close. */

@@ -57,6 +57,16 @@ public interface TrackedSink {
         return true;
     }
 
+    /** Whether the table is known to have rows that the job removes even if it writes none. For a sink that replaces. */
+    default boolean hasRowsToReplace() throws Exception {
+        return false;
+    }
+
+    /** Present if the job replaces the partitions to which it writes, and keeps the others. */
+    default Optional<Partitions> replacedPartitions() {
+        return Optional.empty();
+    }
+
     /** The names of the columns that the job writes. */
     List<String> writtenColumns();
 

@@ -15,6 +15,7 @@ import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.engine.planned.job.PlannedOutput;
 import io.rondo.engine.planned.listing.GlobPattern;
 import io.rondo.engine.planned.listing.InputFiles.Found;
+import io.rondo.engine.planned.listing.ListedOutput;
 import io.rondo.engine.planned.listing.ReplacedInput;
 import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.graph.InputPlan;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -91,6 +93,40 @@ final class OutputChecks {
                 .filter(uri -> OutputLocations.holdsAny(uri, inputs)
                         || (readsTable && uri.equals(replaced.get(0)) && (paths.local() || uri.startsWith("rondo:"))))
                 .map(this::replacedInput)
+                .toList();
+    }
+
+    /** The settings by which the commit notices files that arrive in the outputs that the job both reads and replaces. */
+    Map<String, String> listedOutputs() {
+        Map<String, String> settings = new TreeMap<>();
+        for (int number = 0; written && number < plan.outputs().size(); number++) {
+            Output<?, ?> files = plan.outputs().get(number).files().orElse(null);
+            if (files == null || !DefinedJob.replaces(modeOf(files))) {
+                continue;
+            }
+            String uri = paths.uri(files.path());
+            List<String> read = inputsWithin(uri);
+            // Others may write to the partitions that a job leaves alone.
+            boolean onePart = modeOf(files) == SaveMode.OVERWRITE_PARTITIONS
+                    && read.size() == 1
+                    && !read.get(0).matches("(?s).*([*?\\[]|%5B|%3F).*");
+            try {
+                if (!read.isEmpty()) {
+                    var setting = ListedOutput.setting(number, storages.apply(uri), onePart ? read.get(0) : uri);
+                    settings.put(setting.getKey(), setting.getValue());
+                }
+            } catch (IOException e) {
+                throw unusable(uri, e);
+            }
+        }
+        return settings;
+    }
+
+    /** The URIs of the inputs that are an output or lie in it. */
+    List<String> inputsWithin(String output) {
+        return inputUris().stream()
+                .filter(input -> OutputLocations.holdsAny(output, List.of(input)))
+                .distinct()
                 .toList();
     }
 
@@ -190,6 +226,8 @@ final class OutputChecks {
                         .filter(output -> written && !output.isSink() && !output.mayExist())
                         .toList(),
                 inputUris());
+        files.forEach(
+                (input, found) -> InnerOutputs.requireNone(uris(plan.inputs().get(input)), found));
     }
 
     private List<String> inputUris() {
@@ -214,7 +252,7 @@ final class OutputChecks {
         }
     }
 
-    private static RondoException unusable(String output, IOException e) {
+    static RondoException unusable(String output, IOException e) {
         return RondoException.user("output-unusable", "The output " + output + " cannot be used: " + e, e);
     }
 }

@@ -131,6 +131,18 @@ final class Routes {
         return ends.stream().filter(end -> end.origins.all.get(input));
     }
 
+    /** The inputs whose rows become an output's records. Any mapper may write to a named output. */
+    BitSet mainInputsOf(OutputPlan<?, ?> output) {
+        BitSet inputs = new BitSet();
+        inputs.set(0, output.main() ? 0 : plan.inputs().size());
+        ends.stream()
+                .filter(end -> end.output
+                        .filter(written -> written.name().equals(output.name()))
+                        .isPresent())
+                .forEach(end -> inputs.or(end.origins.main));
+        return inputs;
+    }
+
     /** The tables that keep an input's rows from run to run. */
     List<TrackedSink> tablesOf(int input) {
         return endsOf(input)

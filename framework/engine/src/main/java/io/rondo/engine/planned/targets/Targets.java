@@ -24,6 +24,7 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,6 +47,7 @@ public final class Targets {
     private final PathResolution paths;
     private final Scope scope;
     private final JobListing listing;
+    private final Set<Integer> incrementalInputs;
     private final Increments increments;
 
     /** Looks at nothing yet. */
@@ -59,6 +61,7 @@ public final class Targets {
         this.listing = new JobListing(storages, paths::uri);
         String option = settings.getOrDefault(SettingKey.INCREMENTAL.key(), "");
         Map<Integer, String> positions = scope == Scope.ALL ? IncrementalInputs.of(plan, option) : Map.of();
+        this.incrementalInputs = positions.keySet();
         this.increments = new Increments(job, positions, storages, paths, listing);
         if (job.request().program().program() instanceof PositionUpdate update) {
             update.moves().forEach(increments::add);
@@ -83,6 +86,7 @@ public final class Targets {
         Evidence evidence = requireUncommitted(ids, Evidence.of(plan.runId(), incremental), warnings);
         // Before any listing, so that a commit after the listing cannot pass for one that the job has read.
         List<ReplacedInput> replaced = checks.replacedInputs();
+        Map<String, String> listed = checks.listedOutputs();
         requireNews(evidence, listener, warnings);
 
         List<PlannedOutput> outputs = checks.outputs(writable, recovered, listener);
@@ -95,6 +99,11 @@ public final class Targets {
 
         List<PositionPiece> positions = new ArrayList<>(increments.next());
         Map<String, String> forSinks = new TreeMap<>(ids.addTo(outputs, positions, inputs.files()));
+        forSinks.putAll(listed);
+        if (scope != Scope.NONE) {
+            forSinks.putAll(new ReplacedRows(job, incrementalInputs, outputs, storages)
+                    .check(inputs.files(), uri -> !checks.inputsWithin(uri).isEmpty()));
+        }
         if (replacesRows()) {
             // A source may take its snapshot before the job runs, so the reservation would be too late a beginning.
             forSinks.put(JobPlan.BEGAN, job.began().toString());

@@ -60,8 +60,25 @@ public final class ColumnDirectories implements Function1<Object, String> {
         if (given == null || given.size() != prefixes.length) {
             throw new IllegalArgumentException("the columns " + columns + " need one value each, not " + given);
         }
+        return path(given);
+    }
+
+    /** The path for values of the first columns that a program has named. */
+    public String pathOfFirst(List<?> named) {
+        if (named.size() > prefixes.length) {
+            throw new IllegalPlan(
+                    "replacingPartition is given " + named + ", but the partition columns are " + columns + ".");
+        }
+        try {
+            return path(named);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalPlan("replacingPartition cannot take " + named + ": " + e.getMessage() + ".", e);
+        }
+    }
+
+    private String path(List<?> given) {
         StringBuilder path = new StringBuilder();
-        for (int i = 0; i < prefixes.length; i++) {
+        for (int i = 0; i < given.size(); i++) {
             String text = text(given.get(i), columns.get(i));
             path.append(prefixes[i]);
             if (text.isEmpty()) {

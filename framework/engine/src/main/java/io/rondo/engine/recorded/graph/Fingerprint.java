@@ -38,6 +38,7 @@ final class Fingerprint {
                     .append(output.destination().name());
             output.files()
                     .ifPresent(files -> text.append(' ').append(files.format().name()));
+            output.namedPartitions().forEach(path -> text.append(' ').append(path));
         }
         if (!plan.runId().isEmpty()) {
             text.append("\nrun ").append(plan.runId());

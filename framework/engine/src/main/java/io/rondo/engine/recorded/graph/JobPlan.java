@@ -65,6 +65,12 @@ public record JobPlan(
     /** The setting with the indexes of the stages whose tasks get no speculative attempt, with commas. */
     public static final String UNSPECULATED = "rondo.unspeculated-stages";
 
+    /** The setting with the numbers of the outputs whose partitions get only new rows, and so must have none yet. It has commas. */
+    public static final String INCREMENTAL_OUTPUTS = "rondo.incremental-outputs";
+
+    /** The setting with such lists of the outputs that divide an input among them and replace partitions. It has semicolons. */
+    public static final String SIBLING_OUTPUTS = "rondo.sibling-outputs";
+
     /** The setting of a test's run in which reducers get their values as the mappers have emitted them. */
     public static final String WITHOUT_COMBINERS = "rondo.without-combiners";
 

@@ -1,9 +1,11 @@
 package io.rondo.engine.recorded.graph;
 
 import io.rondo.api.Function1;
+import io.rondo.api.IllegalPlan;
 import io.rondo.api.Output;
 import io.rondo.api.io.Destination;
 import io.rondo.api.io.Sink;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -28,6 +30,19 @@ public record OutputPlan<K, V>(
     public boolean takesRowsInAnyOrder() {
         return (destination instanceof Output<K, V> files ? files.format() : destination)
                 instanceof TakesRowsInAnyOrder;
+    }
+
+    /** The paths of the partitions that {@link Output#replacingPartition} has named. Throws {@link IllegalPlan} if they do not fit. */
+    public List<String> namedPartitions() {
+        List<List<?>> named = files().map(Output::partitions).orElse(List.of());
+        if (directory.orElse(null) instanceof ColumnDirectories columns) {
+            return named.stream().map(columns::pathOfFirst).toList();
+        } else if (!named.isEmpty()) {
+            throw new IllegalPlan(
+                    "The output " + destination.name()
+                            + " has no partition columns, so replacingPartition cannot name a partition. Give write the columns.");
+        }
+        return List.of();
     }
 
     /** Empty if it goes to a sink. */

@@ -41,7 +41,7 @@ public final class FileTable {
     private FileTable() {}
 
     /** A table of files, and what its sample has shown. */
-    public record Found(Table table, TableLayout layout, Examples examples) {}
+    public record Found(Table table, TableLayout layout, Examples examples, UnreadFiles unread) {}
 
     /**
      * Looks at the files, with the storages of this thread's job. Refuses those of which a column would be lost.
@@ -95,10 +95,8 @@ public final class FileTable {
                     "Its files have different columns, and seem to be several tables. Name one of them, or write "
                             + path.replaceFirst("/+$", "") + "/* in quotes to read all as one.");
         }
-        var later = new LaterFiles(
-                found,
-                opener,
-                new Preview.Request(path, Optional.of(preview.format()), options, 0, sample, sheet, true));
+        var ofOne = new Preview.Request(path, Optional.of(preview.format()), options, 0, sample, sheet, true);
+        var later = new LaterFiles(found, opener, ofOne);
         for (FileSlice file : files.subList(found.files(), files.size())) {
             if (!isRead.test(file)) {
                 later.add(file);
@@ -110,7 +108,11 @@ public final class FileTable {
                 Shapes.lossless(later.schema(), type -> found.guessed() && type != String.class),
                 List.of(),
                 found.layout().words());
-        return new Found(table, found.layout(), found.examples());
+        return new Found(
+                table,
+                found.layout(),
+                found.examples(),
+                new UnreadFiles(files.stream().filter(isRead.negate()).toList(), opener, ofOne));
     }
 
     /** The columns that the newest of a directory's files declares. Empty without files, or if their format declares none. */
@@ -125,6 +127,27 @@ public final class FileTable {
         return newest(directory, "[ct]sv(\\.\\w+)?")
                 .map(found -> found.columns().names())
                 .orElse(List.of());
+    }
+
+    /** The names of the columns in the first file that a path has. Empty without one, or if it holds no table that can be read. */
+    public static List<String> columnNames(String path) throws IOException {
+        String uri = uri(path);
+        Storage storage = storages().apply(uri);
+        try {
+            List<FileSlice> files = storage.stat(uri).isEmpty() ? List.of() : files(path, Map.of());
+            if (files.isEmpty()) {
+                return List.of();
+            }
+            Preview preview = Preview.of(
+                    files.subList(0, 1),
+                    storage::open,
+                    new Preview.Request(path, Optional.empty(), "", 0, OptionalInt.of(ROWS_FOR_HEADER), "", true));
+            return preview.format() == FileFormat.TEXT
+                    ? List.of()
+                    : preview.findings().columns().names();
+        } catch (IOException | RuntimeException unreadable) {
+            return List.of();
+        }
     }
 
     private static Optional<Preview.Findings> newest(String directory, String suffixes) throws IOException {

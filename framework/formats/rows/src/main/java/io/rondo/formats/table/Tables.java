@@ -95,10 +95,10 @@ public interface Tables {
         return describe(List.of(table)).get(0).schema().names();
     }
 
-    /** Whether a table has a constraint or a default, which shows that a person has designed it. */
+    /** Those of a table's columns that have a value in some row, and no default, so that a row which lacks them gets nulls. */
     @Internal
-    default boolean hasRules(String table) throws Exception {
-        return false;
+    default List<String> filledWithoutDefault(String table, List<String> columns) throws Exception {
+        return List.of();
     }
 
     /** The {@linkplain #declaredTypes type} of a new column for JSON, unless that is the one for text. */

@@ -14,12 +14,19 @@ import java.util.function.Function;
  * What a prepared attempt has written, by output. Stored as a chunk of the job's transaction.
  *
  * @param receipts what the writers of sinks have returned
+ * @param outdatedPartitions see {@link StalePartitions}
+ * @param replacedPartitions likewise
  */
 public record TaskManifest(
-        AttemptId attempt, List<OutputFiles> outputs, Map<String, Long> counters, Map<Integer, String> receipts) {
+        AttemptId attempt,
+        List<OutputFiles> outputs,
+        Map<String, Long> counters,
+        Map<Integer, String> receipts,
+        List<String> outdatedPartitions,
+        List<String> replacedPartitions) {
     /** The manifest of an attempt that has written only files. */
     public TaskManifest(AttemptId attempt, List<OutputFiles> outputs, Map<String, Long> counters) {
-        this(attempt, outputs, counters, Map.of());
+        this(attempt, outputs, counters, Map.of(), List.of(), List.of());
     }
 
     public static final Wire<TaskManifest> WIRE = Wire.of(TaskManifest.class);
