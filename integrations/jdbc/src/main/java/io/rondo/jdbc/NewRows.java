@@ -45,7 +45,7 @@ import java.util.stream.IntStream;
  * if they have committed a row below that value, the job's snapshot is taken anew.
  *
  * @param zone that of the column's times, if the program names it
- * @param ofCopy whether it serves a mirror of {@code rondo copy}, which repairs missed rows in each run that compares, and so is not
+ * @param ofCopy whether it serves a mirror of {@code rondo copy}, whose user has chosen to trust the cursor, and so is not
  *     refused for them
  */
 record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneId> zone, boolean ofCopy)

@@ -45,6 +45,10 @@ final class Routes {
 
     /** @param output empty for a check or a show */
     private record End(Optional<OutputPlan<?, ?>> output, Origins origins) {
+        boolean writes(OutputPlan<?, ?> other) {
+            return output.filter(written -> written.name().equals(other.name())).isPresent();
+        }
+
         Optional<TrackedSink> table() {
             return output.flatMap(present -> TrackedSink.of(present.destination()));
         }
@@ -139,24 +143,21 @@ final class Routes {
                 .filter(end -> end.output.filter(OutputPlan::main).isPresent())
                 .forEach(end -> ofAll.or(end.origins.main));
         Map<Integer, BitSet> added = new TreeMap<>();
-        for (End end : ends) {
-            boolean appends = end.output
-                    .map(output -> output.files()
-                            .map(files -> files.mode().orElse(mode) == SaveMode.APPEND)
-                            .orElse(true))
-                    .orElse(false);
-            for (int output = 0;
-                    appends
-                            && effect(end) == Effect.ADDS
-                            && output < plan.outputs().size();
-                    output++) {
-                if (plan.outputs().get(output).name().equals(end.output.get().name())) {
-                    added.computeIfAbsent(output, first -> new BitSet())
-                            .or(end.output.get().main() ? end.origins.main : ofAll);
-                }
+        for (int number = 0; number < plan.outputs().size(); number++) {
+            OutputPlan<?, ?> output = plan.outputs().get(number);
+            if (ends.stream().anyMatch(end -> end.writes(output) && appends(end))) {
+                added.put(number, output.main() ? mainInputsOf(output) : (BitSet) ofAll.clone());
             }
         }
         return added;
+    }
+
+    private boolean appends(End end) {
+        return effect(end) == Effect.ADDS
+                && end.output
+                        .flatMap(output -> output.files())
+                        .map(files -> files.mode().orElse(mode) == SaveMode.APPEND)
+                        .orElse(true);
     }
 
     /**
@@ -190,6 +191,14 @@ final class Routes {
             }
         }
         return OptionalInt.empty();
+    }
+
+    /** The inputs whose rows become an output's records. Any mapper may write to a named output. */
+    BitSet mainInputsOf(OutputPlan<?, ?> output) {
+        BitSet inputs = new BitSet();
+        inputs.set(0, output.main() ? 0 : plan.inputs().size());
+        ends.stream().filter(end -> end.writes(output)).forEach(end -> inputs.or(end.origins.main));
+        return inputs;
     }
 
     /** The tables that keep an input's rows from run to run. */

@@ -117,6 +117,7 @@ public final class Targets {
         Evidence evidence = requireUncommitted(ids, Evidence.of(plan.runId(), incremental), warnings);
         // Before any listing, so that a commit after the listing cannot pass for one that the job has read.
         List<ReplacedInput> replaced = checks.replacedInputs();
+        Map<String, String> listedOutputs = checks.listedOutputs();
         requireNews(evidence, listener, warnings);
         // Before the outputs are checked, since a retry finds them taken.
         Optional<Workload.Inputs> listed =
@@ -139,6 +140,11 @@ public final class Targets {
         List<PositionPiece> pieces = new ArrayList<>(increments.next());
         List<Memo.ForTable> memos = memories.addTo(outputs, pieces, ids.leave(inputs.files()));
         Map<String, String> forSinks = new TreeMap<>(ids.settings());
+        forSinks.putAll(listedOutputs);
+        if (scope != Scope.NONE) {
+            forSinks.putAll(new ReplacedRows(job, positions.keySet(), outputs, storages)
+                    .check(inputs.files(), uri -> !checks.inputsWithin(uri).isEmpty()));
+        }
         if (replacesRows()) {
             // A source may take its snapshot before the job runs, so the reservation would be too late a beginning.
             forSinks.put(JobPlan.BEGAN, job.began().toString());
