@@ -27,6 +27,7 @@ import io.rondo.jdbc.read.Relation;
 import io.rondo.jdbc.read.TableReader;
 import io.rondo.jdbc.read.TableSample;
 import io.rondo.jdbc.sql.SqlWords;
+import io.rondo.jdbc.write.Writing;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.util.ArrayList;
@@ -117,8 +118,14 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
                         .anyMatch(sink -> sink.database().nameOf(sink.table()).equals(name()))) {
             return Optional.empty();
         }
-        List<Database> written =
-                sinks.stream().map(TableSink::database).distinct().toList();
+        List<Database> written = new ArrayList<>(
+                sinks.stream().map(TableSink::database).distinct().toList());
+        if (plan.stream()
+                .flatMap(job -> job.outputs().stream())
+                .flatMap(output -> output.sink().stream())
+                .anyMatch(this::mayWriteFile)) {
+            written.add(database);
+        }
         boolean takesOnlyConnection = database.limits().connections() == 1
                 && plan.filter(job -> job.inputs().stream()
                                 .flatMap(input -> input.source().stream())
@@ -126,6 +133,14 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
                         .isPresent()
                 && written.stream().noneMatch(other -> other.dialect().equals(database.dialect()));
         return snapshots.moment(database, table, written, takesOnlyConnection ? 0 : 1);
+    }
+
+    /** A sink of the program's own may write anywhere, and an Iceberg table to its catalog. */
+    private boolean mayWriteFile(Sink<?, ?> sink) {
+        return database.dialect() instanceof Writing writing
+                && writing.isFile()
+                && (!sink.getClass().getName().startsWith("io.rondo.")
+                        || sink.name().contains(database.url().toString()));
     }
 
     /** Whether another source is a table at the same URL, and so reads the same moment. */

@@ -136,6 +136,37 @@ class CopyMirrorTest extends ReadDatabases {
     }
 
     @Test
+    void aKeyThatTheCopyHasTwiceIsMended() throws Exception {
+        sqlite("a.db", TABLE);
+        copy(0, "jdbc:sqlite:@a.db " + LAKE);
+        copy(0, "jdbc:sqlite:@a.db --append " + LAKE);
+        String mirror = "jdbc:sqlite:@a.db --incremental @position " + LAKE;
+        assertChanges(2, 0, mirror + " --overwrite");
+        copy(0, mirror + " --compare");
+    }
+
+    @Test
+    void aPaddedKeyIsNotTakenForADeletedOne() throws Exception {
+        sqlite("a.db", "CREATE TABLE padded (code text PRIMARY KEY); INSERT INTO padded VALUES ('ab')");
+        sql(Kind.POSTGRES, "CREATE TABLE padded (code char(5) PRIMARY KEY)");
+        String url = databases.url(Kind.POSTGRES);
+        for (int run = 0; run < 2; run++) {
+            copy(0, "jdbc:sqlite:@a.db " + url + " --incremental @position --rejects @rejects");
+        }
+        assertEquals(List.of("1"), Clients.sql(url, "SELECT count(*) FROM padded"));
+    }
+
+    @Test
+    void aPositionKnowsTheSchemaOfItsTarget() throws Exception {
+        sqlite("a.db", TABLE);
+        sql(Kind.POSTGRES, "CREATE SCHEMA staging; CREATE SCHEMA prod; CREATE TABLE prod.t AS SELECT 9 AS id");
+        String mirror = "jdbc:sqlite:@a.db --incremental @position "
+                + databases.url(Kind.POSTGRES).replaceFirst("&currentSchema=\\w*", "") + "&currentSchema=";
+        copy(0, mirror + "staging");
+        assertFails(2, "position-of-other-schema", mirror + "prod");
+    }
+
+    @Test
     void aTrustedCursorMissesOnlyUpdatesThatLeaveIt() throws Exception {
         sqlite("a.db", TABLE + "; CREATE TABLE u (id int PRIMARY KEY, word text); INSERT INTO u VALUES (1, 'a')");
         String trusting = MIRROR + " --rising v --trust-cursor";

@@ -6,13 +6,14 @@ import io.rondo.formats.table.Row;
 import io.rondo.formats.table.Rows;
 import io.rondo.formats.table.Schema;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * Finds the changes that make a copy equal to its source, in one scan of each. The source's rows meet the keys and digests of
- * the copy's under the digest of their key. A source's row is written unless one of those has its digest, which covers the
- * key, so two keys with one digest are not confused. A change is missed only if two digests of 64 bits agree by chance.
+ * the copy's under the digest of their key. A source's row is written unless it meets just one, with its own digest. So a key
+ * that the copy has twice is mended. A change is missed only if two digests of 64 bits agree by chance.
  */
 final class DifferingRows implements Stateless {
     /** The column of booleans that is true in the rows that delete their key. */
@@ -61,7 +62,7 @@ final class DifferingRows implements Stateless {
         boolean lives = false;
         for (Row row : rows) {
             lives = true;
-            if (!has(copies, ofSource.get().digest(row))) {
+            if (!isOnly(copies, ofSource.get().digest(row))) {
                 found.add(change(row, false));
             }
         }
@@ -71,13 +72,9 @@ final class DifferingRows implements Stateless {
         return found;
     }
 
-    private boolean has(Iterable<Row> copies, long digest) {
-        for (Row copy : copies) {
-            if ((Long) copy.get(key.size()) == digest) {
-                return true;
-            }
-        }
-        return false;
+    private boolean isOnly(Iterable<Row> copies, long digest) {
+        Iterator<Row> all = copies.iterator();
+        return all.hasNext() && (Long) all.next().get(key.size()) == digest && !all.hasNext();
     }
 
     private Row change(Row row, boolean deletes) {

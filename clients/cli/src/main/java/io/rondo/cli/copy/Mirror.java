@@ -73,9 +73,16 @@ final class Mirror {
             return new Transfer(table, name, Action.UPSERT_AND_DELETE, cursor, compared);
         }
         Action action = compares ? Action.UPSERT_AND_DELETE_WITH_REJECTS : Action.UPSERT_AND_DELETE;
-        return reserves(STAGES_OF_DELETES)
+        return !respellsKey(table, copy.orElseThrow()) && reserves(STAGES_OF_DELETES)
                 ? new Transfer(table, name, action, cursor, compared)
                 : new Transfer(table, name, Action.REPLACE);
+    }
+
+    /** The search for deleted keys takes them as they are, and so would miss one that the copy pads. */
+    private boolean respellsKey(Table table, Table copy) throws Exception {
+        var pair = new TablePair(table, Optional.of(Comparison.withSpellings(given, table, copy)));
+        return table.key().stream()
+                .anyMatch(name -> pair.spellingOf(pair.columns().get(name)).isPresent());
     }
 
     private Optional<String> trustedCursor(Table table) throws Exception {

@@ -1,6 +1,8 @@
 package io.rondo.cli.copy;
 
+import io.rondo.base.error.Finding;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.engine.planned.position.Position;
@@ -12,9 +14,13 @@ import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A mirror's position as a survey has found it. It shows which of the target's tables are the mirror's own. */
 public final class MirrorPosition {
+    private static final Pattern SCHEMA = Pattern.compile("[?&]currentSchema=([^&]*)");
+
     private final CopyArguments given;
     private final PositionDirectory directory;
     private final Position last;
@@ -50,8 +56,20 @@ public final class MirrorPosition {
 
     /** Those with which the job moves this position. */
     Map<String, String> settings() {
-        return new MirrorNotes(given.one("incremental").orElseThrow(), last.id(), source(), !given.keepsDeleted())
+        return new MirrorNotes(
+                        given.one("incremental").orElseThrow(), last.id(), source(), schemas(), !given.keepsDeleted())
                 .settings();
+    }
+
+    private String schemas() {
+        return Stream.of(given.from(), given.to())
+                .map(url -> SCHEMA.matcher(url)
+                        .results()
+                        .map(found -> found.group(1))
+                        .findFirst()
+                        .orElse(""))
+                .toList()
+                .toString();
     }
 
     private String source() {
@@ -68,6 +86,13 @@ public final class MirrorPosition {
                     "The position " + directory
                             + " knows neither this mirror's source nor its target. If both have moved, run "
                             + PositionCommands.of("reset", directory) + ". Another job needs a position of its own.");
+        }
+        if (MirrorNotes.hasOtherSchemas(last, schemas())) {
+            Warnings.refuse(
+                    Finding.POSITION_OF_OTHER_SCHEMA,
+                    "The mirror at " + directory
+                            + " has had another currentSchema in one of its URLs, so this run could replace the rows of"
+                            + " other tables. Correct the URL, or use another position.");
         }
         if (!MirrorNotes.followsDeletes(last) && !given.has("deletes") && !given.keepsDeleted()) {
             throw RondoException.user(

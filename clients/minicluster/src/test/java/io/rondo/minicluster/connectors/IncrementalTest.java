@@ -344,6 +344,26 @@ class IncrementalTest {
         assertTrue(late.getMessage().contains("replace the rows in mon of " + out), late.getMessage());
     }
 
+    static final class NewLines implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Text.lines(args.get(0)))
+                    .keyBy(line -> line)
+                    .antiJoin(plan.read(Text.lines(args.get(1))).keyBy(line -> line))
+                    .write(Text.values(args.get(1)).mode(SaveMode.OVERWRITE_PARTITIONS), line -> line.substring(0, 3));
+        }
+    }
+
+    @Test
+    void aJobThatOnlyLooksIntoItsOutputDoesNotAccountForItsRows() throws Exception {
+        String out = "rondo:/" + UUID.randomUUID();
+        put("in/a", "mon day\n");
+        strict().run(ByLine.class, path("in"), out);
+        put("in/b", "mon night\n");
+        JobFailed late = assertThrows(JobFailed.class, () -> strict().run(NewLines.class, path("in"), out));
+        assertEquals("late-rows", late.code());
+    }
+
     @Test
     void aChangedFileIsReportedUntilItIsSkippedOrReadAgain() throws Exception {
         Path file = put("in/a", "1\n");

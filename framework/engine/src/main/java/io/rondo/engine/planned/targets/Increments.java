@@ -318,10 +318,8 @@ final class Increments {
                             tables.stream().anyMatch(table -> table.effect() == TrackedSink.Effect.UPSERTS));
                 }
             }
-            if (!explains && !marks) {
-                inspectDirectories();
-            }
             if (!explains) {
+                inspectDirectories();
                 SinkCalls.ask(storages, () -> tables.forEach(table -> inspect(table, drift)));
             }
             if (resumes && drift.restarts(PositionCommands.of("set", path, owner, PositionCommands.START))) {
@@ -339,6 +337,10 @@ final class Increments {
 
         /** Refuses a target that disagrees with the position. */
         private void compare(String target, Optional<Boolean> hasRows) {
+            if (marks) {
+                PositionTraces.expect(move.next(), target, hasRows);
+                return;
+            }
             Optional<Integer> output = known.outputsOf(numbers).stream()
                     .filter(remembering -> memories.nameOf(remembering).equals(target))
                     .findFirst();
@@ -363,7 +365,7 @@ final class Increments {
                 move.next().targets().put(target, "");
             }
             boolean adds = table.effect() == TrackedSink.Effect.ADDS;
-            if (!marks && adds) {
+            if (adds) {
                 compare(target, state.hasRows());
             }
             if (!adds || state.hasRows().orElse(true) || !PositionTraces.knows(last, target)) {

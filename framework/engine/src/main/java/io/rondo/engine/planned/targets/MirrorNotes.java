@@ -12,19 +12,22 @@ import java.util.Optional;
  *
  * @param path that of the position
  * @param surveyed that id
+ * @param schemas those that the two URLs choose, which no table's name shows
  */
-public record MirrorNotes(String path, String surveyed, String source, boolean deletes) {
+public record MirrorNotes(String path, String surveyed, String source, String schemas, boolean deletes) {
     private static final String PATH = "rondo.mirror.position";
     private static final String SURVEYED = "rondo.mirror.surveyed";
 
-    /** These two are the keys of settings and of notes. */
+    /** These are the keys of settings and of notes. */
     private static final String SOURCE = "rondo.mirror.source";
 
+    private static final String SCHEMAS = "rondo.mirror.schemas";
     private static final String DELETES = "rondo.mirror.deletes";
 
     /** Those that bring it to the job's planner. */
     public Map<String, String> settings() {
-        return Map.of(PATH, path, SURVEYED, surveyed, SOURCE, source, DELETES, Boolean.toString(deletes));
+        return Map.of(
+                PATH, path, SURVEYED, surveyed, SOURCE, source, SCHEMAS, schemas, DELETES, Boolean.toString(deletes));
     }
 
     static Optional<MirrorNotes> in(Map<String, String> settings) {
@@ -33,11 +36,16 @@ public record MirrorNotes(String path, String surveyed, String source, boolean d
                         path,
                         settings.get(SURVEYED),
                         settings.get(SOURCE),
+                        settings.get(SCHEMAS),
                         Boolean.parseBoolean(settings.get(DELETES))));
     }
 
     public static boolean hasSource(Position position, String source) {
         return source.equals(position.targets().get(SOURCE));
+    }
+
+    public static boolean hasOtherSchemas(Position position, String schemas) {
+        return !position.targets().getOrDefault(SCHEMAS, schemas).equals(schemas);
     }
 
     /** False also for a position of 0.7.0 or earlier, which does not tell. */
@@ -56,6 +64,7 @@ public record MirrorNotes(String path, String surveyed, String source, boolean d
     void addTo(Position next, Position last, JobPlan plan) {
         Map<String, String> notes = next.targets();
         notes.put(SOURCE, source);
+        notes.put(SCHEMAS, schemas);
         notes.put(DELETES, Boolean.toString(deletes));
         last.targets().keySet().forEach(target -> notes.putIfAbsent(target, ""));
         plan.outputs().stream()

@@ -123,11 +123,15 @@ final class OutputChecks {
     }
 
     /** The URIs of the inputs that are an output or lie in it. */
-    List<String> inputsWithin(String output) {
+    private List<String> inputsWithin(String output) {
         return inputUris().stream()
                 .filter(input -> OutputLocations.holdsAny(output, List.of(input)))
                 .distinct()
                 .toList();
+    }
+
+    boolean liesIn(int input, String output) {
+        return OutputLocations.holdsAny(output, uris(plan.inputs().get(input)));
     }
 
     private ReplacedInput replacedInput(String uri) {

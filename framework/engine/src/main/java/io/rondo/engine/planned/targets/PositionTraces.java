@@ -54,6 +54,13 @@ final class PositionTraces {
         return position.targets().containsKey(NOTE + target);
     }
 
+    /** For a position that is only marked as read: notes a target that has rows. */
+    static void expect(Position next, String target, Optional<Boolean> hasRows) {
+        if (hasRows.orElse(false)) {
+            next.targets().put(NOTE + target, EXPECTED);
+        }
+    }
+
     /** Whether the user has asked that all is read again. Known once the outputs are {@linkplain #check checked}. */
     boolean startsOver() {
         return !last.exists() && reset.isPresent() && !resetIsUsed;

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -56,9 +56,9 @@ final class ReplacedRows {
      * Throws for what it finds, and returns the settings for the tasks.
      *
      * @param files those that the job reads, by their input
-     * @param isRead whether the job reads the directory with a URI, and so accounts for its rows
+     * @param liesIn whether the input with a number lies in the directory with a URI
      */
-    Map<String, String> check(Map<Integer, List<Found>> files, Predicate<String> isRead) {
+    Map<String, String> check(Map<Integer, List<Found>> files, BiPredicate<Integer, String> liesIn) {
         var empty = new EmptyInputs(plan, files, settings, storages);
         BitSet ofNewRows = new BitSet();
         List<Siblings> groups = new ArrayList<>();
@@ -85,8 +85,9 @@ final class ReplacedRows {
                                         .name() + " has no rows, and the job would replace the rows of " + name(output)
                                 + " with that. Nothing was touched. Check the input.");
             }
+            // A job that writes an output's old rows again accounts for them. One that only looks them up does not.
             boolean late = inputs.stream().anyMatch(incremental::contains)
-                    && (planned.isSink() || !isRead.test(planned.place()));
+                    && (planned.isSink() || inputs.stream().noneMatch(input -> liesIn.test(input, planned.place())));
             if (planned.mode() == SaveMode.OVERWRITE_PARTITIONS
                     || table.flatMap(TrackedSink::replacedPartitions).isPresent()) {
                 ofNewRows.set(output, late);
