@@ -196,7 +196,7 @@ class ReusedIdsTest {
         String catalog = "iceberg:jdbc:sqlite:" + directory.resolve("catalog.db");
         target = List.of(catalog, "--warehouse", lake.toString(), "--to-schema", "shop");
         List<String> listed = List.of(catalog, "shop.events");
-        tellsRetriesFromOtherLoads(listed, () -> copy(0, NONE, "--overwrite"));
+        tellsRetriesFromOtherLoads(listed, () -> copy(0, NONE, "--overwrite", "--accept", "replaced-by-nothing"));
         loads(ONE, "wednesday", "fail");
         loads(NONE, "idle", "fail");
 
