@@ -102,7 +102,7 @@ class CarelessOperatorTest {
                                     with(own, List.of(args).subList(3, args.length))
                                             .run(Load.class, args[1], args[2]);
                                 } catch (JobFailed | InterruptedException e) {
-                                    e.printStackTrace();
+                                    e.printStackTrace(System.err);
                                 }
                                 System.out.println("ended");
                             }))

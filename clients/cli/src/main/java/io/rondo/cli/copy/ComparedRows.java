@@ -108,6 +108,7 @@ final class ComparedRows {
     }
 
     /** The usual types are not spelt, since a mirror digests all rows in each run. */
+    @SuppressWarnings("JavaLocalDateTimeGetNano") // with the epoch's second
     private long plus(long digest, Object stored, ColumnType type, Class<?> common) {
         Object value = stored == null || stored.getClass() == common ? stored : values.converted(stored, type);
         if (value == null) {

@@ -420,6 +420,7 @@ class StateUseTest {
     }
 
     @Test
+    @SuppressWarnings("LockNotBeforeTry")
     void staticScratchIsSafeOnlyWhileALockIsHeld() {
         assertRaces(false, line -> {
             synchronized (WORDS) {
