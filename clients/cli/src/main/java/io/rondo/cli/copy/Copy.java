@@ -95,7 +95,7 @@ public final class Copy implements Program {
 
         /** Writes the rows in which the copy differs from its source. */
         private void repair(Dataset<Long, Row> read, Transfer transfer, String number) {
-            Rows changes = new DifferingRows(given, new TablePair(transfer.table(), transfer.copy()))
+            Rows changes = new DifferingRows(given, transfer)
                     .between(
                             read,
                             plan.read(PresentRows.of(

@@ -29,9 +29,10 @@ final class DifferingRows implements Stateless {
 
     private final ThreadLocal<ComparedRows> ofCopy;
 
-    /** @param pair its copy has the source's names, and the source's types in the key */
+    /** @param transfer its copy has the source's names, and the source's types in the key */
     @SuppressWarnings("ThreadLocalUsage") // each instance has other columns, and ends with its job
-    DifferingRows(CopyArguments given, TablePair pair) {
+    DifferingRows(CopyArguments given, Transfer transfer) {
+        TablePair pair = new TablePair(transfer.table(), transfer.copy());
         this.key = pair.source().key();
         this.changes = pair.source().schema().with(MARK, Boolean.class);
         this.ofSource = ThreadLocal.withInitial(() -> new ComparedRows(given, pair, true));

@@ -25,7 +25,7 @@ class PositionDirectoryTest {
         new PositionDirectory(new LocalStorage(), "file:" + directory.resolve("position")).remove();
 
         try (Stream<Path> left = Files.list(directory)) {
-            assertEquals(List.of(), left.toList());
+            assertEquals(List.of(directory.resolve(".position.rondo-was-reset")), left.toList());
         }
     }
 
