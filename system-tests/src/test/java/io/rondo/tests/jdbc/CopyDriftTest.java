@@ -217,14 +217,22 @@ class CopyDriftTest extends ReadDatabases {
             }
             put("sales/" + day + ".csv", "id,n\n" + day + "," + "7".repeat(day) + "\n");
             put("position/.DS_Store", "Bud1");
-            assertEquals(1, copy(0, load).at("/tables/0/rows").asInt());
+            if (day == 2) {
+                assertEquals("target-emptied", copy(2, load).at("/failure/code").asText());
+            }
+            assertEquals(
+                    1,
+                    copy(0, day == 2 ? load + " --accept target-emptied" : load)
+                            .at("/tables/0/rows")
+                            .asInt());
             if (day == 2) {
                 assertSaid("counts their input as read");
             } else {
                 assertEquals(List.of(), said);
             }
         }
-        assertEquals(3, copy(0, load + "-elsewhere").at("/tables/0/rows").asInt());
-        assertSaid("There is no position at " + directory.resolve("position-elsewhere"));
+        assertEquals(
+                "position-lost",
+                copy(2, load + "-elsewhere").at("/failure/code").asText());
     }
 }

@@ -366,7 +366,7 @@ class CopyIntoTargetTest extends CopyCommands {
         for (String into : List.of(databases.url(kind) + " --as again --append", "@again --append")) {
             assertEquals(
                     load(0, csv, into).at("/tables/0/columns"),
-                    load(0, csv, into).at("/tables/0/columns"));
+                    load(0, csv, into + " --accept loaded-before").at("/tables/0/columns"));
         }
     }
 

@@ -195,7 +195,7 @@ class CopyValuesTest extends CopyCommands {
         String fresh = into(kind, "new_docs") + " --append";
         assertEquals(
                 loadJson(0, fresh, lines).path("tables"),
-                loadJson(0, fresh, lines).path("tables"));
+                loadJson(0, fresh + " --accept loaded-before", lines).path("tables"));
         assertEquals(
                 List.of(kind == Kind.POSTGRES ? "{\"n\": 1.50, \"ref\": 7}" : payloads.get(0)),
                 rows(kind, "SELECT DISTINCT payload FROM new_docs WHERE id = 1"));

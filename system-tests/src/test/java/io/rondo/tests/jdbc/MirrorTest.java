@@ -231,8 +231,10 @@ class MirrorTest extends ReadDatabases {
             items.write(shop.table("other", Id.class, WriteMode.append().creatingTable()));
         });
         sql(Kind.SQLITE, "DROP TABLE twin; INSERT INTO items (id) VALUES (3)");
-        run(program);
-        assertTold("has been dropped. This run reads only what is new");
+        assertEquals(
+                "target-emptied",
+                assertThrows(JobFailed.class, () -> run(program)).code());
+        rondo.accept("target-emptied").run(Current.class);
         assertCopied("other", Id.class);
     }
 
@@ -391,8 +393,7 @@ class MirrorTest extends ReadDatabases {
         createItems(Kind.SQLITE);
         copy(First.class, WriteMode.upsert("name").creatingTable());
         sql(Kind.SQLITE, "DROP TABLE twin; INSERT INTO items VALUES (3, 30, 'a')");
-        run(program);
-        assertTold("reads only what is new");
+        assertSays("would read only what is new", assertThrows(JobFailed.class, () -> run(program)));
     }
 
     @Test
