@@ -128,6 +128,6 @@ class KilledIncrementalRunsTest extends KilledRuns {
                 ids,
                 lines.stream().map(line -> line.replaceAll("\\D", "")).sorted().toList(),
                 name);
-        assertEquals(List.of(directory.resolve(name + "/.out.rondo-ids")), hidden(directory.resolve(name)), name);
+        assertEquals(List.of(), hidden(directory.resolve(name)), name);
     }
 }

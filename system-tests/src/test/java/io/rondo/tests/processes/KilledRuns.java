@@ -191,7 +191,7 @@ abstract class KilledRuns {
 
     static List<Path> hidden(Path root) throws IOException {
         try (Stream<Path> files = Files.walk(root, 3)) {
-            return files.filter(file -> file.getFileName().toString().matches("\\..*\\.rondo-.*"))
+            return files.filter(file -> file.getFileName().toString().matches("\\..*\\.rondo-(?!ids$).*"))
                     .toList();
         }
     }
