@@ -255,6 +255,19 @@ class CopyOfKnownFilesTest {
     }
 
     @Test
+    void anOutputThatHasNeverGotARowIsNotTakenForEmptied() throws Exception {
+        String out = directory.resolve("out").toString();
+        try (Rondo rondo = Rondo.embedded()) {
+            for (String letter : List.of("a", "b")) {
+                file("in/" + letter + ".txt", letter + "\n");
+                assertFalse(rondo.incremental(directory + "/position")
+                        .run(Split.class, directory + "/in", out, letter)
+                        .nothingNew());
+            }
+        }
+    }
+
+    @Test
     void otherParametersTakeOtherRowsAndAnOutputWithoutRowsHidesNoRetry() throws Exception {
         String input = file("words.txt", "apple\nberry\n").toString();
         String out = directory.resolve("out").toString();

@@ -3,6 +3,7 @@ package io.rondo.engine.planned.io;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.Finding;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.engine.planned.io.Memo.Recalled;
 import io.rondo.engine.planned.io.Memo.Recollection;
 import io.rondo.engine.planned.io.RunLedger.Spellings;
@@ -66,6 +67,18 @@ public final class TableMemory {
     }
 
     private record Entry(String key, Home home, String kind, String detail, long millis, String last) {
+        /** Empty if the table's bucket allows no ledger, as a table bucket of Amazon S3 does not. */
+        static Optional<List<Entry>> ifAllowed(RunLedger ledger) throws IOException {
+            try {
+                return Optional.of(allIn(ledger));
+            } catch (RondoException e) {
+                if (!e.code().equals("access-denied")) {
+                    throw e;
+                }
+                return Optional.empty();
+            }
+        }
+
         static List<Entry> allIn(RunLedger ledger) throws IOException {
             return ledger.keys(PREFIX).stream()
                     .distinct()
@@ -132,7 +145,12 @@ public final class TableMemory {
 
     /** What a table shows under some keys. */
     static Recollection recall(RunLedger ledger, TrackedSink table, Set<String> keys) throws IOException {
-        List<Entry> all = Entry.allIn(ledger);
+        Optional<List<Entry>> allowed = Entry.ifAllowed(ledger);
+        if (allowed.isEmpty()) {
+            Warnings.notice(table.target()
+                    + " cannot remember its loads, since its bucket denies access to Rondo's directory in it.");
+        }
+        List<Entry> all = allowed.orElse(List.of());
         return all.isEmpty() ? Recollection.NONE : of(ledger, table, all).recall(table, keys, any -> true, "");
     }
 
@@ -224,7 +242,11 @@ public final class TableMemory {
      */
     static void hold(RunLedger ledger, Map<Integer, TrackedSink> tables, List<Memo.ForTable> memos, String job)
             throws IOException {
-        List<Entry> all = Entry.allIn(ledger);
+        Optional<List<Entry>> allowed = Entry.ifAllowed(ledger);
+        if (allowed.isEmpty()) {
+            return;
+        }
+        List<Entry> all = allowed.get();
         for (Map.Entry<Integer, TrackedSink> table : tables.entrySet()) {
             Memo.ForTable own = memos.stream()
                     .filter(some -> some.output() == table.getKey())
@@ -304,7 +326,7 @@ public final class TableMemory {
      */
     public static void settle(RunLedger ledger, List<TrackedSink> tables, String job, boolean committed, long nowMillis)
             throws IOException {
-        List<Entry> all = Entry.allIn(ledger);
+        List<Entry> all = Entry.ifAllowed(ledger).orElse(List.of());
         List<Entry> held = all.stream().filter(entry -> entry.isHeldBy(job)).toList();
         for (int i = 0; committed && i < held.size(); i++) {
             Home home = held.get(i).home;

@@ -205,6 +205,14 @@ final class Increments {
         }
     }
 
+    private boolean isMissing(String uri) {
+        try {
+            return storages.apply(uri).stat(uri).isEmpty();
+        } catch (IOException | RondoException unreadable) {
+            return false;
+        }
+    }
+
     private Duration minAge() {
         return Settings.ofJob(SettingKey.MIN_AGE, settings).duration(SettingKey.MIN_AGE);
     }
@@ -332,11 +340,11 @@ final class Increments {
                     .flatMap(number -> routes.directoriesOf(number).stream())
                     .map(paths::outputUri)
                     .distinct()
-                    .forEach(uri -> compare(LocalStorage.readable(uri), hasFiles(uri)));
+                    .forEach(uri -> compare(LocalStorage.readable(uri), hasFiles(uri), isMissing(uri)));
         }
 
         /** Refuses a target that disagrees with the position. */
-        private void compare(String target, Optional<Boolean> hasRows) {
+        private void compare(String target, Optional<Boolean> hasRows, boolean isMissing) {
             if (marks) {
                 PositionTraces.expect(move.next(), target, hasRows);
                 return;
@@ -344,7 +352,7 @@ final class Increments {
             Optional<Integer> output = known.outputsOf(numbers).stream()
                     .filter(remembering -> memories.nameOf(remembering).equals(target))
                     .findFirst();
-            traces.get(move.uri()).check(target, output, owner, source == null, known.reader(), hasRows);
+            traces.get(move.uri()).check(target, output, owner, source == null, known.reader(), hasRows, isMissing);
         }
 
         /** A note has the table's state, and then a line for each written column, since a failed run may have added one. */
@@ -366,11 +374,9 @@ final class Increments {
             }
             boolean adds = table.effect() == TrackedSink.Effect.ADDS;
             if (adds) {
-                compare(target, state.hasRows());
+                compare(target, state.hasRows(), false);
             }
-            if (!adds || state.hasRows().orElse(true) || !PositionTraces.knows(last, target)) {
-                drift.add(target, state.finding(), last);
-            }
+            drift.add(target, state.finding(), last);
             if (noted.size() > 1 && !columns.lines().allMatch(noted.subList(1, noted.size())::contains)) {
                 drift.add(target, TrackedSink.Finding.LACKS_COLUMNS, last);
             }

@@ -27,6 +27,9 @@ final class PositionTraces {
 
     private static final String EXPECTED = "expected";
 
+    /** Begins the name of the note that a run has seen rows in an output. One that has never got any has lost none. */
+    private static final String SEEN = "seen rows in ";
+
     /** The last run has found the output empty too, and its user has accepted that. */
     private static final String DRAINED = "drained";
 
@@ -49,15 +52,11 @@ final class PositionTraces {
         this.reset = directory.lastReset();
     }
 
-    /** Whether it can tell that a target of this position was emptied. */
-    static boolean knows(Position position, String target) {
-        return position.targets().containsKey(NOTE + target);
-    }
-
     /** For a position that is only marked as read: notes a target that has rows. */
     static void expect(Position next, String target, Optional<Boolean> hasRows) {
         if (hasRows.orElse(false)) {
             next.targets().put(NOTE + target, EXPECTED);
+            next.targets().put(SEEN + target, "");
         }
     }
 
@@ -70,6 +69,7 @@ final class PositionTraces {
      * @param output its place among the job's outputs; empty if it keeps no traces
      * @param owner an input whose rows are added to it
      * @param hasRows empty if the output cannot be read
+     * @param isMissing whether it is a directory that is not there
      */
     void check(
             String target,
@@ -77,7 +77,8 @@ final class PositionTraces {
             String owner,
             boolean ofFiles,
             String reader,
-            Optional<Boolean> hasRows) {
+            Optional<Boolean> hasRows,
+            boolean isMissing) {
         String ofInput = Memo.keyOf("input " + owner);
         Optional<String> ofReset = reset.map(start -> Memo.keyOf("after " + start + " " + owner));
         Optional<String> ofStart = last.exists()
@@ -102,12 +103,11 @@ final class PositionTraces {
                     + target + ".");
         }
         if (hasRows.isPresent()) {
-            List<Recalled> earlier = under(ofInput, traces).toList();
             checkRows(
                     target,
                     owner,
                     hasRows.get(),
-                    earlier.isEmpty() || earlier.stream().anyMatch(Recalled::broughtRows));
+                    isMissing || under(ofInput, traces).anyMatch(Recalled::broughtRows));
         }
 
         String detail = URLEncoder.encode(position, StandardCharsets.UTF_8);
@@ -137,7 +137,11 @@ final class PositionTraces {
     }
 
     /** Also leaves the note for the next run. An output without a note may be new, as with one directory for each day. */
-    private void checkRows(String target, String owner, boolean hasRows, boolean hadRows) {
+    private void checkRows(String target, String owner, boolean hasRows, boolean mustHaveRows) {
+        boolean hadRows = mustHaveRows || last.targets().containsKey(SEEN + target);
+        if (hasRows || (hadRows && last.exists())) {
+            next.targets().put(SEEN + target, "");
+        }
         String before = last.targets().get(NOTE + target);
         boolean drained = last.hasRead(owner) && before != null && !hasRows && (hadRows || before.equals(DRAINED));
         next.targets().put(NOTE + target, drained ? DRAINED : EXPECTED);
