@@ -7,6 +7,7 @@ import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.data.storage.Storage.Entry;
 import io.rondo.engine.planned.listing.InputFiles.Found;
+import io.rondo.plan.compress.Compressions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -87,6 +88,9 @@ final class Uploads {
         }
         byte[] tail = new byte[(int) Math.min(TAIL_BYTES, file.length())];
         try (InputFile content = found.storage().open(file.whole(Optional.empty()))) {
+            if (Compressions.ofName(file.uri()).isPresent()) {
+                return false; // its reader notices if it is cut
+            }
             Storage.readFully(file, content, file.length() - tail.length, tail);
         } catch (IOException | RondoException e) {
             return false; // the task that reads the file says what is wrong with it
