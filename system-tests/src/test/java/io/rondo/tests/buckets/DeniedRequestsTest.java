@@ -79,8 +79,9 @@ class DeniedRequestsTest {
         Commands.run(0, copy);
         Clients.sqlite(source, "INSERT INTO t VALUES (3, 3);");
 
-        listingsOf("position").nth(1).answer(DENIED);
+        listingsOf("position").answer(DENIED);
         assertEquals("access-denied", refusalOf(copy + " --overwrite"));
+        proxy.heal();
         Commands.run(0, copy + " --overwrite");
 
         assertEquals(List.of("1", "2", "3"), Clients.sqlite(mirror, "SELECT id FROM t ORDER BY id;"));
@@ -93,8 +94,9 @@ class DeniedRequestsTest {
         server.put(bucket, "in/tuesday", "two\n");
         listingsOf("in").answer(DENIED);
 
-        assertEquals("access-denied", refusalOf(strictLoad()));
-        assertTrue(Commands.run(0, load()).has("nothingNew"));
+        assertEquals("access-denied", refusalOf(load()));
+        assertTrue(Commands.run(0, load().replace("--append", "--append --reused-id warn"))
+                .has("nothingNew"));
     }
 
     @Test
