@@ -62,9 +62,8 @@ final class FaultyProxy implements AutoCloseable {
                     trigger = null;
                     dropping = true;
                 }
-                ByteBuffer packet = ByteBuffer.wrap(buffer);
-                if (!replies && n >= TYPE_AT + Integer.BYTES && packet.getInt(TYPE_AT) >= firstUnknown) {
-                    packet.putInt(TYPE_AT, Integer.MAX_VALUE);
+                if (!replies && firstUnknown < Integer.MAX_VALUE) {
+                    hideRequests(ByteBuffer.wrap(buffer, 0, n));
                 }
                 if (!(replies && dropping)) {
                     to.getOutputStream().write(buffer, 0, n);
@@ -77,6 +76,15 @@ final class FaultyProxy implements AutoCloseable {
             }
         } catch (IOException e) {
             open.remove(from); // cut
+        }
+    }
+
+    /** One read can hold several requests. */
+    private void hideRequests(ByteBuffer requests) {
+        for (int at = 0; at + TYPE_AT + Integer.BYTES <= requests.limit(); at += Integer.BYTES + requests.getInt(at)) {
+            if (requests.getInt(at + TYPE_AT) >= firstUnknown) {
+                requests.putInt(at + TYPE_AT, Integer.MAX_VALUE);
+            }
         }
     }
 
