@@ -141,8 +141,16 @@ final class ComparedRows {
         } else if ((number instanceof Double || number instanceof Float) && !Double.isFinite(number.doubleValue())) {
             return plus(digest, number.toString());
         }
-        BigDecimal exact = (number instanceof BigDecimal decimal ? decimal : new BigDecimal(number.toString()))
-                .stripTrailingZeros();
+        BigDecimal given = number instanceof BigDecimal decimal ? decimal : new BigDecimal(number.toString());
+        if (given.scale() >= 0 && given.precision() <= LONG_DIGITS) {
+            long unscaled = given.scaleByPowerOfTen(given.scale()).longValue();
+            int scale = given.scale();
+            for (; scale > 0 && unscaled % 10 == 0; scale--) {
+                unscaled /= 10;
+            }
+            return mixed(mixed(digest, unscaled), scale);
+        }
+        BigDecimal exact = given.stripTrailingZeros();
         int scale = Math.max(0, exact.scale());
         return exact.precision() - (long) Math.min(0, exact.scale()) <= LONG_DIGITS
                 ? mixed(mixed(digest, exact.scaleByPowerOfTen(scale).longValue()), scale)
