@@ -159,10 +159,9 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema, Loading
 
     @Override
     public Source<Long, Row, ?> read(Table table) {
-        return jdbc.rows(
-                sql(table.name()),
-                table.key().stream().map(jdbc::quoted).toList(),
-                table.schema().rowClass());
+        List<String> key = table.key().stream().map(jdbc::quoted).toList();
+        return new TableSource<>(
+                database, sql(table.name()), RowType.of(table.schema().rowClass()), Optional.of(key), false);
     }
 
     @Override

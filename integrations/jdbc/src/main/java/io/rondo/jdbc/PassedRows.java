@@ -41,6 +41,7 @@ final class PassedRows {
         long appeared;
         long changed = 0;
         boolean vouched = false;
+        boolean hadSeveral = last.census().filter(then -> then.rows() > 1).isPresent();
         if (last.census().isEmpty()) {
             appeared = relation.count(last.behind(key)) - last.passed();
         } else {
@@ -59,12 +60,21 @@ final class PassedRows {
         if (appeared > 0) {
             refuseMissed(rows + " have appeared (at least " + appeared + ")");
         } else if (changed > 0 && changed == now.newest().size() && isId()) { // nothing tells that from a new table
-            source.warn("the newest " + rows + " have all changed, and no run reads them again. " + restart);
+            String finding = "the newest " + rows + " have all changed, and no run reads them again. " + restart;
+            if (hadSeveral && !source.ofCopy()) {
+                Connectors.refuse(
+                        MISSED, source.name() + ": " + finding + " If they were only updated, accept that once.");
+                accepted = true;
+            } else {
+                source.warn(finding);
+            }
         } else if (changed > 0) {
             tellOfChanges(rows, changed, isId());
         }
-        // Values that have begun again may lie where rows are only counted, and be fewer than before.
-        if (!vouched && !relation.has(key.compared(">=", List.of(last.value())))) {
+        // Values that have begun again may lie where rows are only counted, and be fewer than before. That looks like a
+        // delete
+        // until they reach the rows that have fingerprints.
+        if (!vouched && relation.has(last.behind(key)) && !relation.has(key.compared(">=", List.of(last.value())))) {
             source.warn("no row's " + source.column() + " reaches " + position() + " any more. " + restart);
         }
         return now;

@@ -17,6 +17,7 @@ import io.rondo.jdbc.connection.Link;
 import io.rondo.jdbc.connection.Moment;
 import io.rondo.jdbc.connection.Session;
 import io.rondo.jdbc.read.Clause;
+import io.rondo.jdbc.read.HeldMoment;
 import io.rondo.jdbc.read.JobSnapshots;
 import io.rondo.jdbc.read.Key;
 import io.rondo.jdbc.read.KeyOrigin;
@@ -39,10 +40,16 @@ import java.util.OptionalLong;
  * Cuts a table or a query into ranges of its key.
  *
  * @param key its expressions; empty for the primary key
+ * @param asksForRanges whether the program has named the key, and so wants several tasks even if they share no moment
  */
-record TableSource<R>(Database database, String table, RowType<R> type, Optional<List<String>> key)
+record TableSource<R>(
+        Database database, String table, RowType<R> type, Optional<List<String>> key, boolean asksForRanges)
         implements Source<Long, R, Split>, SinkFinder, RejectingSource {
     private static final long MAX_SPLITS = 100_000;
+
+    TableSource(Database database, String table, RowType<R> type, Optional<List<String>> key) {
+        this(database, table, type, key, key.isPresent());
+    }
 
     @Override
     public Class<Long> keyType() {
@@ -71,11 +78,13 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
                 database.snapshot().isPresent() ? new JobSnapshots() : reading().snapshots(database);
         awaitMigration(snapshots);
         String snapshot = database.snapshot().isPresent() ? database.snapshot().get() : snapshots.forTasks(database);
-        try (Link link = new Link(database).at(moment(snapshots))) {
+        Optional<Moment> moment = moment(snapshots);
+        boolean inOneStatement = snapshots instanceof HeldMoment && moment.isEmpty() && !asksForRanges;
+        try (Link link = new Link(database).at(moment)) {
             return link.call(session -> {
                 Relation relation = begin(session, snapshot);
                 TableSample sample = TableSample.of(relation);
-                List<RowRange> ranges = cut(relation, sample, length, snapshot);
+                List<RowRange> ranges = cut(relation, sample, length, snapshot, inOneStatement);
                 reading().checkRewrites(session, !snapshot.isEmpty());
                 reading().checkHiddenRows(relation);
                 OptionalLong rows = sample.oneIn() == 1 ? OptionalLong.of(sample.rows()) : OptionalLong.empty();
@@ -196,7 +205,8 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
         return relation;
     }
 
-    private List<RowRange> cut(Relation relation, TableSample sample, long length, String snapshot)
+    private List<RowRange> cut(
+            Relation relation, TableSample sample, long length, String snapshot, boolean inOneStatement)
             throws SQLException {
         List<String> expressions = key.isPresent() ? key.get() : relation.primaryKey();
         long rows = sample.rowsOfTable();
@@ -206,17 +216,17 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
             return List.of(new RowRange(0, Clause.ALWAYS, rows, none, snapshot, Optional.empty()));
         }
         Key columns = new Key(relation, relation.columns(expressions));
-        boolean stable = isStable(relation, expressions);
+        boolean bounded = isStable(relation, expressions) && !inOneStatement;
 
         if (rows == 0) {
             return List.of();
         }
         Range.Order order = order(columns, expressions, Clause.ALWAYS);
-        long wanted = stable ? wantedSplits(rows, length, snapshot) : 1;
+        long wanted = bounded ? wantedSplits(rows, length, snapshot) : 1;
         long nulls = wanted > 1 ? relation.count(columns.hasNull()) : 0;
         List<Clause> ranges = new Key(sample.relation(), columns.columns())
                 .ranges(columns.hasNoNull(), sample.rows() - nulls / sample.oneIn(), wanted);
-        if (order.whole() && stable) { // rows that are added above stay out, so that a repeated task reads the same
+        if (order.whole() && bounded) { // rows that are added above stay out, so that a repeated task reads the same
             Clause last = ranges.remove(ranges.size() - 1);
             ranges.add(columns.greatest()
                     .map(greatest -> last.and(columns.compared("<=", greatest)))

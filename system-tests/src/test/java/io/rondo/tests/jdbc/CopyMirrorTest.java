@@ -116,6 +116,44 @@ class CopyMirrorTest extends ReadDatabases {
     }
 
     @Test
+    void aColumnOfSqliteIsConvertedToTextUnlessItIsIndexed() throws Exception {
+        sqlite("a.db", TABLE);
+        copy(0, MIRROR);
+        sqlite("a.db", "DROP TABLE t; " + TABLE.replace("v int", "v text") + "; UPDATE t SET v = '01' WHERE id = 1");
+        sqlite("b.db", "CREATE INDEX by_v ON t (v)");
+        assertTrue(copy(1, MIRROR).toString().contains("Drop the index"));
+        sqlite("b.db", "DROP INDEX by_v");
+        copy(0, MIRROR);
+        assertEquals(List.of("'01'", "'2'"), sqlite("b.db", "SELECT quote(v) FROM t ORDER BY id"));
+        assertChanges(0, 0, MIRROR);
+    }
+
+    @Test
+    void aRenamedKeyIsRefusedUntilTheCopyHasItsName() throws Exception {
+        sqlite("a.db", TABLE);
+        copy(0, MIRROR);
+        sqlite("a.db", "ALTER TABLE t RENAME id TO code");
+        assertTrue(copy(2, MIRROR).toString().contains("Rename them there too"));
+        sqlite("b.db", "ALTER TABLE t RENAME id TO code");
+        assertChanges(0, 0, MIRROR);
+    }
+
+    @Test
+    void changesThatTouchNoCursorAreFollowed() throws Exception {
+        sql(Kind.POSTGRES, """
+                CREATE TYPE mood AS ENUM ('glad', 'sad'); CREATE TABLE owners (id int PRIMARY KEY);
+                CREATE TABLE pets (id int PRIMARY KEY, owner int REFERENCES owners ON DELETE SET NULL, mood mood);
+                INSERT INTO owners VALUES (1), (2); INSERT INTO pets VALUES (1, 1, 'glad'), (2, 2, 'sad'), (3, 2, 'glad')""");
+        String mirror = databases.url(Kind.POSTGRES) + " jdbc:sqlite:@b.db --tables pets --incremental @position";
+        copy(0, mirror);
+        sql(Kind.POSTGRES, "DELETE FROM owners WHERE id = 1; ALTER TYPE mood RENAME VALUE 'sad' TO 'blue'");
+        assertChanges(2, 0, mirror);
+        assertEquals(
+                List.of("NULLglad", "2blue", "2glad"),
+                sqlite("b.db", "SELECT quote(owner) || mood FROM pets ORDER BY id"));
+    }
+
+    @Test
     void aKeyMayChangeItsCaseWhereTheTargetIgnoresThat() throws Exception {
         sql(Kind.MARIADB, "CREATE TABLE names (name varchar(9) COLLATE utf8mb4_general_ci PRIMARY KEY)");
         sqlite("a.db", "CREATE TABLE names (name text PRIMARY KEY); INSERT INTO names VALUES ('bob')");
@@ -232,6 +270,11 @@ class CopyMirrorTest extends ReadDatabases {
         assertEquals(List.of("3"), sqlite("b.db", "SELECT count(*) FROM t"));
         copy(0, keeping + " --accept kept-rows-lost");
         assertEquals(List.of("2"), sqlite("b.db", "SELECT count(*) FROM t"));
+        sqlite("a.db", "UPDATE t SET word = 'new'"); // without a key, that is a delete and an insert
+        assertFails(1, "kept-rows-lost", keeping);
+        sqlite("b.db", "ALTER TABLE t RENAME TO saved");
+        copy(0, keeping);
+        assertEquals(List.of("new", "new"), sqlite("b.db", "SELECT word FROM t"));
     }
 
     @Test

@@ -406,9 +406,16 @@ class ReadIncrementsTest extends ReadDatabases {
             Runs runs = orders(kind, "int UNIQUE", "SELECT n, n, n FROM " + numbers(kind, rows));
             assertEquals(upTo(rows), runs.next());
             orders(kind, "int UNIQUE", "VALUES (1, -1, 1)");
-            assertEquals(List.of(), runs.nextWarning("reset the position"));
+            assertEquals(
+                    List.of(),
+                    rows > 1000 // only counted there, and so like a delete
+                            ? runs.nextWarning("reset the position")
+                            : runs.nextAccepting(Finding.ROWS_BELOW_POSITION, "reset the position"));
+            sql(kind, "DELETE FROM orders");
+            assertEquals(List.of(), runs.next());
             orders(kind, "int UNIQUE", "SELECT n, -n, n FROM " + numbers(kind, rows + 1));
-            assertEquals(List.of(-rows - 1), runs.nextWarning("below the position"));
+            assertEquals(List.of(-rows - 1), runs.nextAccepting(Finding.ROWS_BELOW_POSITION, "below the position"));
+            assertEquals(List.of(), runs.next());
         }
     }
 

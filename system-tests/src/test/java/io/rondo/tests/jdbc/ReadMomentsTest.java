@@ -55,6 +55,22 @@ class ReadMomentsTest extends ReadDatabases {
     }
 
     @OnDatabases({"MARIADB", "SQLITE"})
+    void withoutAMomentOneStatementReadsATableUnlessTheProgramNamesAKey(Kind kind) throws Exception {
+        fillLive(kind, "moving");
+        try (HeldResources ofCluster = new HeldResources(false)) {
+            Planned<?> planned = Planned.of(jdbc(kind).rows("moving", Row.class), ofCluster);
+            assertEquals(1, planned.splits().size());
+            assertEquals(
+                    3,
+                    Planned.of(jdbc(kind).rows("moving", "n", Row.class), ofCluster)
+                            .splits()
+                            .size());
+            sql(kind, "UPDATE moving SET n = 1000 WHERE n = 1");
+            assertEquals(ROWS, planned.rows().size());
+        }
+    }
+
+    @OnDatabases({"MARIADB", "SQLITE"})
     void tasksReadAQuietDatabaseSideBySide(Kind kind) throws Exception {
         assumeTrue(Runtime.getRuntime().availableProcessors() > 1);
         fillLive(kind, "quiet");

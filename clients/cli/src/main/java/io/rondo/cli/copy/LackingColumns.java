@@ -62,15 +62,17 @@ final class LackingColumns {
         } else if (lacking.isEmpty()) {
             return;
         }
-        String stranger = target + " has none of the columns of " + transfer.table();
         if (replacesByFiles) {
-            if (twins.isEmpty()) {
+            if (!added.isEmpty() && lacking.size() > twins.size()) {
                 Warnings.refuse(
                         Finding.OTHER_COLUMNS,
-                        stranger + ", so --overwrite would drop all its rows and columns. Check the source's header.");
+                        target + " has " + (twins.isEmpty() ? "none" : "only " + twins.size()) + " of the columns of "
+                                + transfer.table() + ", so --overwrite would drop all its rows and " + lacking.size()
+                                + " of its " + old.size() + " columns. Check the source's header.");
             }
         } else if (twins.isEmpty() && tables.isPresent()) {
-            throw new IllegalPlan(stranger + ". Check the source's header, or choose another table with --as.");
+            throw new IllegalPlan(target + " has none of the columns of " + transfer.table()
+                    + ". Check the source's header, or choose another table with --as.");
         } else if (action == Action.REFILL || !added.isEmpty()) {
             refuseNulls(
                     target,

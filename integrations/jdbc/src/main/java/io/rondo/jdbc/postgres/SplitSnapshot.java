@@ -58,7 +58,8 @@ record SplitSnapshot(String id, String visible, OptionalLong rows) {
                                     ? "Allow the job two connections."
                                     : "Run the job again, and keep its submitter connected: leave out --detach."));
         } else if (!counted) {
-            Connectors.warn(why + ", so the job lacks any rows that were deleted from " + relation.sql() + " since.");
+            Connectors.warn(why + ", so the job lacks any rows that were deleted from " + relation.sql()
+                    + " since, and may lack those whose key has changed.");
         }
     }
 

@@ -4,6 +4,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.ScalarType;
 import io.rondo.jdbc.connection.JdbcUrl;
 import io.rondo.jdbc.connection.Session;
 import io.rondo.jdbc.read.Clause;
@@ -53,6 +54,9 @@ final class SqliteServer extends Server {
     private static final Set<Integer> REFUSALS = Set.of(1, 8, 18, 19, 20);
 
     private static final int CONSTRAINT = 19;
+    private static final String INDEXED_COLUMNS = "SELECT name FROM pragma_table_info(?) WHERE pk"
+            + " UNION SELECT c.name FROM pragma_index_list(?) i, pragma_index_info(i.name) c WHERE c.name NOT NULL";
+
     private static final TableMarker.Syntax MARKER_SYNTAX =
             new TableMarker.Syntax("", "", "receipts", "?", "datetime('now', '-7 days')");
 
@@ -202,6 +206,35 @@ final class SqliteServer extends Server {
     @Override
     public boolean hasWidths() {
         return false;
+    }
+
+    @Override
+    public boolean takesTextForNumber(SqlType column, ColumnType component) {
+        return column.name().matches("int|real")
+                && component instanceof ScalarType scalar
+                && scalar.kind() == ScalarType.Kind.STRING;
+    }
+
+    /** No column can change its type, so a new one takes its values and its name. */
+    @Override
+    public List<String> alterations(String table, String column, Optional<String> type, boolean relaxed)
+            throws SQLException {
+        if (type.isEmpty()) {
+            return super.alterations(table, column, type, relaxed);
+        }
+        String name = bareName(table);
+        if (session.texts(INDEXED_COLUMNS, name, name).contains(column)) {
+            throw new IllegalPlan("The column " + column + " of " + table
+                    + " would store the source's text as numbers, and SQLite cannot change"
+                    + " the type of a column in a key or an index. Drop the index, or run DROP TABLE " + table
+                    + " to have it copied anew.");
+        }
+        String alter = "ALTER TABLE " + table;
+        return List.of(
+                alter + " ADD COLUMN rondo_retyped " + type.get(),
+                "UPDATE " + table + " SET rondo_retyped = " + quoted(column),
+                alter + " DROP COLUMN " + quoted(column),
+                alter + " RENAME COLUMN rondo_retyped TO " + quoted(column));
     }
 
     /** A BLOB has the affinity of a column without a type. */

@@ -66,6 +66,8 @@ public final class Migration {
                 dropped.remove(column.get());
                 if (!mode.widens(field.name())) {
                     kept.add(column.get());
+                } else if (server.takesTextForNumber(present.get(column.get()), field.type())) {
+                    widened.put(column.get(), declared);
                 } else if (!follows(source, field.name(), column.get(), present.get(column.get()))) {
                     compare(column.get(), present.get(column.get()), declared);
                 }
@@ -252,8 +254,8 @@ public final class Migration {
             if (relaxed.contains(column) && !dropped.contains(column)) {
                 tell(relaxing(column));
             }
-            statements.add(
-                    server.alteration(table, column, Optional.ofNullable(types.get(column)), relaxed.contains(column)));
+            statements.addAll(server.alterations(
+                    table, column, Optional.ofNullable(types.get(column)), relaxed.contains(column)));
         }
         return statements;
     }

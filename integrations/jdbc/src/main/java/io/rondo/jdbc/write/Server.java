@@ -289,6 +289,17 @@ public abstract class Server implements AutoCloseable {
         }
     }
 
+    /** The statements of an {@link #alteration}, for a database that needs several. */
+    public List<String> alterations(String table, String column, Optional<String> type, boolean relaxed)
+            throws SQLException {
+        return List.of(alteration(table, column, type, relaxed));
+    }
+
+    /** Whether a column without a {@linkplain #hasWidths width} would store a component's text as a number. */
+    public boolean takesTextForNumber(SqlType column, ColumnType component) {
+        return false;
+    }
+
     // Staging
 
     /** The SQL that names a staging table. */
