@@ -289,7 +289,8 @@ class CopyValuesTest extends CopyCommands {
     void anErrorMessageWithAnIdReplacesNoTable() throws Exception {
         String overwrite = "jdbc:sqlite:@wide.db --as t --overwrite";
         load(0, "id,a,b,c\n1,2,3,4\n", overwrite);
-        assertThat(failure(load(2, "id,error\n7,busy\n", overwrite))).contains("3 of its 4", "--accept other-columns");
+        assertThat(failure(load(2, "id,error\n7,busy\n", overwrite)))
+                .contains("only 1 of the columns", "--accept other-columns");
         load(0, "id,a,x,y,z\n1,2,3,4,5\n", overwrite);
         load(0, "id\n1\n", overwrite);
     }

@@ -67,8 +67,8 @@ final class LackingColumns {
                 Warnings.refuse(
                         Finding.OTHER_COLUMNS,
                         target + " has " + (twins.isEmpty() ? "none" : "only " + twins.size()) + " of the columns of "
-                                + transfer.table() + ", so --overwrite would drop all its rows and " + lacking.size()
-                                + " of its " + old.size() + " columns. Check the source's header.");
+                                + transfer.table() + ", so --overwrite would drop all its rows and "
+                                + (twins.isEmpty() ? "" : "most ") + "columns. Check the source's header.");
             }
         } else if (twins.isEmpty() && tables.isPresent()) {
             throw new IllegalPlan(target + " has none of the columns of " + transfer.table()
