@@ -75,8 +75,8 @@ class WarningsCommandTest {
     }
 
     @Test
-    void aMovedFile() throws IOException {
-        Files.move(directory.resolve("in/1.csv"), directory.resolve("in/done.csv"));
+    void aLinkedFile() throws IOException {
+        Files.createLink(directory.resolve("in/done.csv"), directory.resolve("in/1.csv"));
         String refusal = load(ExitCode.BAD_USE, "--fail-on-warning").json();
         assertTrue(refusal.contains("\"code\":\"warning\""), refusal);
         assertTrue(refusal.contains("\"warnings\":[\"Read as new"), refusal);

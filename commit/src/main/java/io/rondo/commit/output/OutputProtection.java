@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,11 +81,13 @@ final class OutputProtection {
     /** Called just before the rename, so that what was set while the job ran counts too. */
     void passOn(String old, String replacement) throws IOException {
         Set<Loss> lost = EnumSet.noneOf(Loss.class);
+        String model = old;
         if (storage.stat(replacement).filter(Entry::directory).isPresent()) {
             passOnWithin(old, replacement, lost);
+            model = passOnAcrossLayouts(old, replacement, lost);
         }
         storage.protection().copyQuota(old, replacement);
-        lost.addAll(storage.protection().copy(old, replacement));
+        lost.addAll(storage.protection().copy(model, replacement));
         warnOf(lost);
     }
 
@@ -121,6 +124,63 @@ final class OutputProtection {
                 }
             }
         }
+    }
+
+    /**
+     * If the output is partitioned in another way than before, any old row may be in any new file. So these become like the most
+     * closed old file. Returns the model for the output as a whole, which then is its most closed directory.
+     */
+    private String passOnAcrossLayouts(String old, String replacement, Set<Loss> lost) throws IOException {
+        Map<String, Entry> before = new TreeMap<>();
+        Map<String, Entry> after = new TreeMap<>();
+        collect(old, "", before);
+        collect(replacement, "", after);
+        if (layouts(after).isEmpty() || layouts(after).containsAll(layouts(before))) {
+            return old;
+        }
+        String closest = mostClosed(before).orElseThrow().uri();
+        for (Entry entry : after.values()) {
+            if (!entry.directory()
+                    && storage.protection().copy(closest, entry.uri()).contains(Loss.GROUP_OR_MODE)) {
+                lost.add(Loss.GROUP_OR_MODE);
+            }
+        }
+        String model = old;
+        for (Entry entry : before.values()) {
+            if (entry.directory() && readers(entry.uri()) < readers(model)) {
+                model = entry.uri();
+            }
+        }
+        return model;
+    }
+
+    private int readers(String directory) throws IOException {
+        return storage.protection().openness(directory) & Protection.openness(055, false);
+    }
+
+    /** Adds what is not hidden, by its path. */
+    private void collect(String directory, String path, Map<String, Entry> found) throws IOException {
+        try {
+            for (Entry entry : storage.list(directory)) {
+                String name = storage.name(entry);
+                if (!InputFiles.hidden(name)) {
+                    found.put(path + name, entry);
+                    if (entry.directory()) {
+                        collect(entry.uri(), path + name + "/", found);
+                    }
+                }
+            }
+        } catch (AccessDeniedException closed) {
+            // The directory's own mode tells that.
+        }
+    }
+
+    /** The paths of the files without their names and values, such as {@code day=/hour=/}. */
+    private static Set<String> layouts(Map<String, Entry> entries) {
+        return entries.entrySet().stream()
+                .filter(entry -> !entry.getValue().directory())
+                .map(entry -> entry.getKey().replaceAll("[^/]*$|[^/=]*(?=/)", ""))
+                .collect(Collectors.toSet());
     }
 
     private Optional<Entry> mostClosed(Map<String, Entry> entries) throws IOException {

@@ -7,6 +7,7 @@ import io.rondo.base.log.Warnings;
 import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.planned.io.Memo;
+import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.runs.Evidence;
@@ -183,11 +184,12 @@ public final class RunStart implements SubmissionListener {
         return submission.outputs().stream().filter(isRejects().negate()).toList();
     }
 
-    /** A copy's source may have grown, and up to 0.5.0 the same copy had other arguments. */
-    private static boolean mayHaveSameRows(JobSubmission submission, RunRecord run) {
+    /** A database or a copy's source may have changed since the first try, and up to 0.5.0 the same copy had other arguments. */
+    private boolean mayHaveSameRows(JobSubmission submission, RunRecord run) {
         Map<String, String> settings = submission.settings();
         return run.name().equals(submission.name())
                 && (settings.containsKey(JobPlan.APPENDS_ONCE)
+                        || plan.inputs().stream().anyMatch(input -> input.origin() instanceof SinkFinder)
                         || (settings.containsKey(JobPlan.OPTIONAL_COLUMNS)
                                 && !run.fixed().containsKey(JobPlan.OPTIONAL_COLUMNS)));
     }

@@ -723,6 +723,23 @@ class ForeignOutputTest {
     }
 
     @Test
+    void anotherLayoutGetsTheMostClosedModes() throws IOException {
+        Path day = Files.createDirectories(destination.resolve("day=1"));
+        Files.createFile(destination.resolve("_SUCCESS"));
+        Files.setAttribute(Files.createFile(day.resolve("part-r-00007")), "unix:mode", 0640);
+        Files.setAttribute(day, "unix:mode", 0710);
+        OutputTarget target = new OutputTarget("out", destination.toUri().toString(), true, Kept.NONE);
+        ForeignOutput.Owner owner = new ForeignOutput.Owner(SUBMISSION, JOB);
+        ForeignOutput output = new ForeignOutput(storage, target, owner);
+        output.reserve();
+        PrivateFile file = write(output).get(0);
+        output.prepare(List.of(new PrivateFile("part-flat", file.uri(), file.length(), file.crc())), COUNTERS);
+        crashThrough(on -> new ForeignOutput(on, target, owner).publish(), on -> {});
+        assertEquals("710", mode(destination));
+        assertEquals("640", mode(destination.resolve("part-flat")));
+    }
+
+    @Test
     void aSingleFileKeepsItsProtection() throws IOException {
         ForeignOutput output = preparedFile(true);
         assertEquals("700", mode(LocalStorage.path(output.ready()).getParent()));

@@ -43,12 +43,18 @@ final class DoomedRuns {
     /**
      * Writes the table NAME and, unless that begins with "table", two directories that are not siblings. If it contains
      * "bucket", there is a third in a bucket, and if it contains "lake", there are two Iceberg tables. If it contains
-     * "file", its first output is one file, which takes the place of the directory in the bucket.
+     * "file", its first output is one file, which takes the place of the directory in the bucket. If it contains "copied", it only copies the table NAME_source.
      */
     static final class Job implements Program {
         @Override
         public void define(Plan plan, Args args) {
             String directory = args.get(0) + "/" + args.get(2);
+            if (args.get(2).contains("copied")) {
+                var database = Jdbc.database(args.get(1)).password(() -> Postgres.PASSWORD);
+                plan.read(database.rows(args.get(2) + "_source", Row.class))
+                        .write(database.table(args.get(2), Row.class));
+                return;
+            }
             Counter seen = plan.counter("test", "rows");
             Dataset<Long, Row> rows = plan.read(Range.of(ROWS, 1)).mapWithKey((id, nothing) -> {
                 seen.add(1);

@@ -146,6 +146,22 @@ class KilledRunsTest extends KilledRuns {
         assertOnce(name);
     }
 
+    @Test
+    void anAppendFromPostgresIsRefusedAfterACommittedTryUntilThatIsRecovered() throws Exception {
+        String name = table("table_copied");
+        Postgres.sql(
+                server.url(),
+                "INSERT INTO " + table(name + "_source") + " SELECT generate_series(0, " + (DoomedRuns.ROWS - 1) + ")");
+        startUntilReached(List.of(name + ":RUN_DECIDED"));
+        kill();
+        assertThrows(JobFailed.class, () -> run(name));
+        String refusal = assertThrows(JobFailed.class, () -> run(name)).getMessage();
+        assertRowsOnce(name);
+        String place = refusal.replaceFirst("(?s).*run bin/rondo recover '?(.*?)'?\\.$", "$1");
+        Commands.run(0, List.of("recover", place));
+        run(name);
+    }
+
     /** The arguments of {@code bin/submit}. */
     private String submission(String root, String name) throws IOException {
         return String.join(

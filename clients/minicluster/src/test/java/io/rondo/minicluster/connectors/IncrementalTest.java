@@ -30,6 +30,7 @@ import io.rondo.client.engine.PositionJobs;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.planned.position.Move;
+import io.rondo.engine.planned.targets.PositionDirectory;
 import io.rondo.engine.planned.targets.PositionEdit;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.minicluster.MiniCluster;
@@ -281,7 +282,9 @@ class IncrementalTest {
     void aYoungFileThatEndsWithinALineWaitsUnlessItsAgeIsSaidToSuffice() throws Exception {
         put("in/a", "1\n");
         Path upload = put("in/b", "2\n34");
+        Path bracket = put("in/b.csv", "1,[a]");
         assertEquals("1", run(strict(), Copy.class, path("in")));
+        Files.delete(bracket);
         Files.writeString(upload, "56\n", StandardOpenOption.APPEND);
         Files.setLastModifiedTime(
                 put("in/old", "7"), FileTime.from(Instant.now().minusSeconds(120)));
@@ -320,7 +323,74 @@ class IncrementalTest {
         Files.setLastModifiedTime(put("in/b", "2\n"), FileTime.fromMillis(1_000));
         assertEquals("1,2", run(strict(), Copy.class, path("in")));
         Files.createSymbolicLink(directory.resolve("in/latest"), put("in/c", "3\n"));
-        assertWarns("in/latest (as ");
+        assertEquals("loaded-before", refusal(this::copy));
+        assertEquals("3,3", run(strict().accept("loaded-before"), Copy.class, path("in")));
+    }
+
+    private static String refusal(Executable run) {
+        return assertThrows(JobFailed.class, run).code();
+    }
+
+    private void losePosition() throws IOException {
+        Files.move(directory.resolve("position"), directory.resolve("lost"));
+    }
+
+    @Test
+    void aConstantRunIdHidesNoRefusal() throws Exception {
+        Jobs jobs = rondo.incremental(position).mode(SaveMode.APPEND).setting("rondo.run-id", "daily");
+        Path first = put("in/a", "1\n");
+        jobs.run(Copy.class, path("in"), path("out"));
+        Files.setLastModifiedTime(first, FileTime.fromMillis(1_000));
+        put("in/b", "22\n");
+        assertEquals("input-changed", refusal(() -> jobs.run(Copy.class, path("in"), path("out"))));
+        assertFalse(jobs.setting("rondo.changed-files", "skip")
+                .run(Copy.class, path("in"), path("out"))
+                .nothingNew());
+        losePosition();
+        assertEquals("run-id-reused", refusal(() -> jobs.run(Copy.class, path("in"), path("out"))));
+        Files.move(directory.resolve("in"), directory.resolve("done"));
+        jobs.run(Copy.class, path("in"), path("out"));
+    }
+
+    @Test
+    void aLostPositionIsNoticedWhateverTheArguments() throws Exception {
+        Jobs jobs = rondo.incremental(position).mode(SaveMode.APPEND);
+        put("in/a", "1\n");
+        jobs.setting("day", "mon").run(Copy.class, path("in"), path("out"));
+        losePosition();
+        Jobs next = jobs.setting("day", "tue");
+        assertEquals("position-lost", refusal(() -> next.run(Copy.class, path("in"), path("out"))));
+        next.accept("position-lost").run(Copy.class, path("in"), path("out"));
+        put("in/b", "22\n");
+        next.run(Copy.class, path("in"), path("out"));
+    }
+
+    @Test
+    void aDeletedFileThatComesBackWithItsTimeIsSkipped() throws Exception {
+        Jobs jobs = rondo.incremental(position).mode(SaveMode.APPEND);
+        Path first = put("in/a", "1\n");
+        jobs.run(Copy.class, path("in"), path("out"));
+        Path away = Files.move(first, directory.resolve("away"));
+        put("in/b", "22\n");
+        jobs.run(Copy.class, path("in"), path("out"));
+        Files.move(away, first);
+        assertTrue(jobs.run(Copy.class, path("in"), path("out")).nothingNew());
+    }
+
+    @Test
+    void noRowIsLateAfterAResetOrForAnArchivedFile() throws Exception {
+        Jobs jobs = rondo.incremental(position);
+        Path first = put("in/a", "mon day\n");
+        jobs.run(ByLine.class, path("in"), path("out"));
+        Files.move(first, Files.createDirectory(directory.resolve("in/done")).resolve("a"));
+        put("in/b", "tue night\n");
+        jobs.run(ByLine.class, path("in"), path("out"));
+        put("in/c", "tue morning\n");
+        assertEquals("late-rows", refusal(() -> jobs.run(ByLine.class, path("in"), path("out"))));
+        new PositionDirectory(cluster.engine().storage(position), position).remove();
+        jobs.run(ByLine.class, path("in"), path("out"));
+        put("in/d", "tue noon\n");
+        assertEquals("late-rows", refusal(() -> jobs.run(ByLine.class, path("in"), path("out"))));
     }
 
     static final class ByLine implements Program {

@@ -152,5 +152,9 @@ class ReplacedRowsTest {
         rondo.run(Copy.class, in + "/*.log", place + "/named");
         rondo.run(Copy.class, in + "/summary", place + "/inner");
         rondo.accept("input-holds-output").run(Copy.class, in, place + "/accepted");
+
+        String out = place + "/named";
+        rondo.run(Copy.class, out, out + "/summary");
+        assertRefused("input-holds-output", () -> rondo.run(Copy.class, out, place + "/refused"));
     }
 }

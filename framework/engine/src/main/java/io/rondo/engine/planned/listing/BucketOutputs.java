@@ -303,8 +303,11 @@ final class BucketOutputs {
                 .filter(path -> output.files().orElseThrow().get(path).length() > 0)
                 .forEach(path -> expired.add(output.uri() + "/" + path));
         lost.filter(path -> !followed)
-                .ifPresent(path -> Warnings.give("Not read, since it was deleted after the last job had written it: "
-                        + output.uri() + "/" + path));
+                .ifPresent(path -> Warnings.refuse(
+                        Finding.FILES_NOT_READ,
+                        output.uri() + "/" + path
+                                + " was deleted after the last job had written it, so its rows would be missing."
+                                + " Restore it, or remove _SUCCESS to read the files that are there."));
     }
 
     Set<String> expired() {

@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.listing;
 
+import io.rondo.api.io.InputFile;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.data.storage.Storage.Entry;
@@ -30,8 +31,7 @@ final class DeadFiles {
     private static final Pattern SPARK_BATCH = Pattern.compile("(\\d{1,18})(\\.compact)?");
     private static final Pattern SPARK_FILE = Pattern.compile("\"path\":\"[^\"]*/([^\"/]+)\"");
 
-    /** A larger file of a log is not read, and then nothing is certain. */
-    private static final int MAX_LOG_BYTES = 16 << 20;
+    private static final int CHUNK_BYTES = 1 << 20;
 
     private final Listings listings;
 
@@ -101,11 +101,7 @@ final class DeadFiles {
             }
             Set<String> live = new HashSet<>();
             for (Entry batch : batches.descendingMap().values()) {
-                if (batch.length() > MAX_LOG_BYTES) {
-                    return Optional.empty();
-                }
-                String text = new String(storage.readStart(batch, MAX_LOG_BYTES), StandardCharsets.UTF_8);
-                SPARK_FILE.matcher(text).results().forEach(path -> live.add(path.group(1)));
+                addNames(storage, batch, live);
                 if (storage.name(batch).endsWith(".compact")) {
                     break;
                 }
@@ -116,7 +112,29 @@ final class DeadFiles {
                     .findFirst()
                     .map(name -> "is the output of a stream of Spark, whose log " + SPARK_LOG + " lacks " + name);
         } catch (IOException | RondoException e) {
-            return Optional.empty(); // a user may have the right to read the files, and not the log
+            throw RondoException.user(
+                    "input-unreadable",
+                    "The log " + log.uri() + ", which tells the live files of a stream of Spark, cannot be read: " + e
+                            + ". A pattern such as DIRECTORY/* reads all files without it.",
+                    e);
+        }
+    }
+
+    /** A batch has a line for each file, and may be too large to hold. */
+    private static void addNames(Storage storage, Entry batch, Set<String> names) throws IOException {
+        try (InputFile file = storage.open(batch.whole(Optional.empty()))) {
+            String rest = "";
+            for (long at = 0; at < batch.length(); at += CHUNK_BYTES) {
+                byte[] chunk = new byte[(int) Math.min(CHUNK_BYTES, batch.length() - at)];
+                Storage.readFully(batch, file, at, chunk);
+                String text = rest + new String(chunk, StandardCharsets.ISO_8859_1); // a character may span two chunks
+                SPARK_FILE
+                        .matcher(text)
+                        .results()
+                        .map(path -> path.group(1).getBytes(StandardCharsets.ISO_8859_1))
+                        .forEach(name -> names.add(new String(name, StandardCharsets.UTF_8)));
+                rest = text.substring(Math.max(text.lastIndexOf('\n') + 1, text.length() - CHUNK_BYTES));
+            }
         }
     }
 }

@@ -84,7 +84,7 @@ public record Evidence(
     /**
      * @param sameWork whether it had the job's program, arguments and input
      * @param sameTarget whether the job appends to one of its targets
-     * @param sameRows whether it was the same copy, whose source or arguments may have changed since
+     * @param sameRows whether it was the same copy or the same program on a database, whose source or arguments may have changed since
      * @param recovery the command that ends the memory of the run
      */
     public record DeadRun(boolean sameWork, boolean sameTarget, boolean sameRows, String recovery) {}

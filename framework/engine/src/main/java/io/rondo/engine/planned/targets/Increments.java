@@ -8,6 +8,7 @@ import io.rondo.api.io.IncrementalSource;
 import io.rondo.api.io.Split;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.error.Finding;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.Quantities;
@@ -174,20 +175,29 @@ final class Increments {
         readings.forEach(reading -> news.add(reading.source == null ? reading.ofFiles() : reading.ofSource()));
     }
 
-    /** As {@link Evidence#input}, for the positions that exist. It is the only question to this object. */
+    /** As {@link Evidence#input}. Throws what would stop a run from reading the files. It is the only question to this object. */
     String newFiles() {
-        inputs.values()
-                .forEach(numbers ->
-                        numbers.removeIf(number -> input(number).files().isEmpty()));
-        inputs.entrySet()
-                .removeIf(position ->
-                        !new PositionDirectory(storages.apply(position.getKey()), position.getKey()).exists());
-        try {
-            find(Purpose.EXPLAIN);
-        } catch (RondoException | IllegalPlan unknown) {
-            return "";
+        boolean any = false;
+        for (Map.Entry<String, List<Integer>> position : inputs.entrySet()) {
+            String uri = position.getKey();
+            Map<String, List<Integer>> byOwner = position.getValue().stream()
+                    .filter(number -> input(number).files().isPresent())
+                    .collect(Collectors.groupingBy(this::owner));
+            if (byOwner.isEmpty()) {
+                continue;
+            }
+            PositionDirectory directory = new PositionDirectory(storages.apply(uri), uri);
+            Position last = directory.read();
+            Move move = new Move(uri, last.id(), Position.begin(), new ArrayList<>());
+            any |= byOwner.entrySet().stream()
+                    .map(same -> new Reading(same.getKey(), same.getValue(), last, move, Purpose.EXPLAIN, false))
+                    .anyMatch(Reading::hasNewFiles);
+            if (any && !last.exists()) { // the target may keep no trace by which the run would be refused later
+                Warnings.notice("There is no position at " + directory + ", so all files count as new.");
+                return Evidence.NEW_FILES;
+            }
         }
-        if (news.stream().noneMatch(News::any)) {
+        if (!any) {
             return "";
         }
         return routes.harmOfIdleRun().isEmpty() ? Evidence.FILES_TO_ADD : Evidence.NEW_FILES;
@@ -399,6 +409,18 @@ final class Increments {
                             source.splitsAfter(position, splitBytes), "splitsAfter returned null"));
         }
 
+        /** A script may put its input away after the load. */
+        boolean hasNewFiles() {
+            try {
+                return ofFiles().any();
+            } catch (RondoException e) {
+                if (!e.code().equals("input-missing")) {
+                    throw e;
+                }
+                return false;
+            }
+        }
+
         News ofFiles() {
             Input<?, ?> input = input(numbers.get(0)).files().orElseThrow();
             String policy =
@@ -420,7 +442,13 @@ final class Increments {
                 known.digest(numbers, found.files());
                 found.drop(returned, file -> known.contentsOf(numbers, file));
             } else if (!marks && known.outputsOf(numbers).isEmpty()) {
-                found.warnOfRepeats(consumed);
+                if (!explains
+                        && numbers.stream()
+                                .anyMatch(
+                                        number -> !routes.directoriesOf(number).isEmpty())) {
+                    dropMoved(found, listed.files(), consumed);
+                }
+                reportRepeats(found, consumed);
             }
             numbers.forEach(number -> files.put(number, found.files()));
             if (!marks) {
@@ -439,6 +467,53 @@ final class Increments {
             List<String> uris =
                     found.files().stream().map(one -> one.file().uri()).toList();
             return new News(input.name(), path, reserved, !uris.isEmpty(), found.summary(), uris);
+        }
+
+        /** A moved file would replace its partitions once more. Only the position knows its contents. */
+        private void dropMoved(NewFiles found, List<Found> listed, ConsumedFiles consumed) {
+            Map<String, String> originals = found.repeats(consumed);
+            Set<String> present = listed.stream().map(file -> file.file().uri()).collect(Collectors.toSet());
+            originals.values().removeIf(present::contains);
+            known.digest(numbers, found.files());
+            List<Found> moved = found.files().stream()
+                    .filter(file -> !FileDigests.keepsChecksums(file.storage()))
+                    .filter(file -> Optional.ofNullable(
+                                    originals.get(file.file().uri()))
+                            .flatMap(consumed::find)
+                            .map(ConsumedFiles.Version::contents)
+                            .filter(contents -> !contents.isEmpty() && contents.equals(known.contentsOf(numbers, file)))
+                            .isPresent())
+                    .toList();
+            found.drop(moved, file -> known.contentsOf(numbers, file));
+        }
+
+        /** For a job whose targets remember no files. */
+        private void reportRepeats(NewFiles found, ConsumedFiles consumed) {
+            Map<String, String> originals = found.repeats(consumed);
+            int first = numbers.get(0);
+            for (Found file : found.files()) {
+                if (originals.containsKey(file.file().uri())
+                        && new EmptyInputs(plan, Map.of(first, List.of(file)), settings, storages).isEmpty(first)) {
+                    originals.remove(file.file().uri());
+                }
+            }
+            if (originals.isEmpty()) {
+                return;
+            }
+            String which = "with the length and the time or checksum of a file that is read already: "
+                    + NewFiles.pairs(originals);
+            if (explains || numbers.stream().noneMatch(routes::addsRowsOf)) {
+                Warnings.give("Read as new, but " + which + " Keep a moved, linked or copied file outside the input.");
+            } else {
+                Warnings.refuse(
+                        Finding.LOADED_BEFORE,
+                        "New, but " + which
+                                + " The rows of a moved, linked or copied file would count twice. To skip it, "
+                                + (last.exists()
+                                        ? "run " + PositionCommands.of("mark-read", path, "FILE")
+                                        : "leave it out of the input")
+                                + ".");
+            }
         }
 
         /** The new files that the targets have got under another name, or before they went away. */
@@ -557,6 +632,15 @@ final class Increments {
             }
         }
         return String.join(", ", names);
+    }
+
+    /** The numbers of the incremental inputs, without those that are read from their start since their position was reset. */
+    Set<Integer> resumed() {
+        return inputs.entrySet().stream()
+                .filter(position -> !position.getValue().isEmpty()
+                        && !traces.get(position.getKey()).startsOver())
+                .flatMap(position -> position.getValue().stream())
+                .collect(Collectors.toSet());
     }
 
     /** What is new in the incremental inputs. */

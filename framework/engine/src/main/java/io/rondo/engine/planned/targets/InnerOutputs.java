@@ -13,14 +13,14 @@ import java.util.Set;
 
 /**
  * Refuses to read a job's output as part of the directory in which it lies, as {@code logs/summary} does in {@code logs}. A
- * directory that holds nothing but the files of jobs is one table, and so are its partitions.
+ * directory that holds nothing but the directories of jobs is one table, and so are its partitions.
  */
 final class InnerOutputs {
     private InnerOutputs() {}
 
     /** @param paths the URIs that one input names */
     static void requireNone(List<String> paths, List<Found> files) {
-        if (files.stream().allMatch(InnerOutputs::isPart) || files.stream().noneMatch(InnerOutputs::isPart)) {
+        if (files.stream().noneMatch(InnerOutputs::isPart)) {
             return;
         }
         for (String path : paths) {
@@ -28,11 +28,18 @@ final class InnerOutputs {
             List<Found> within = files.stream()
                     .filter(found -> plain(found.file().uri()).startsWith(inside))
                     .toList();
-            if (!within.stream().allMatch(InnerOutputs::isPart)) {
+            if (within.stream().anyMatch(found -> isOwn(found, inside))) {
                 Set<String> seen = new HashSet<>();
                 within.stream().filter(InnerOutputs::isPart).forEach(part -> requireNoneAbove(part, inside, seen));
             }
         }
+    }
+
+    /** Whether a file is no job's, or lies in the input itself or in one of its partitions. */
+    private static boolean isOwn(Found found, String input) {
+        String uri = plain(found.file().uri());
+        int slash = uri.indexOf('/', input.length());
+        return !isPart(found) || slash < 0 || uri.lastIndexOf('=', slash) >= input.length();
     }
 
     private static void requireNoneAbove(Found part, String input, Set<String> seen) {

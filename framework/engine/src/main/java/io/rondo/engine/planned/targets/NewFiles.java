@@ -138,7 +138,7 @@ record NewFiles(
         for (Found found : files) {
             String uri = found.file().uri();
             if (consumed.find(uri).isEmpty()) {
-                alike.computeIfAbsent(next.find(uri).orElseThrow(), version -> new ArrayList<>(1))
+                alike.computeIfAbsent(next.find(uri).orElseThrow().with(""), version -> new ArrayList<>(1))
                         .add(uri);
             }
         }
@@ -155,17 +155,12 @@ record NewFiles(
         return originals;
     }
 
-    /** For a job whose targets remember no files. */
-    void warnOfRepeats(ConsumedFiles consumed) {
-        Map<String, String> originals = repeats(consumed);
-        if (!originals.isEmpty()) {
-            List<String> pairs = originals.entrySet().stream()
-                    .map(pair -> LocalStorage.readable(pair.getKey()) + " (as " + LocalStorage.readable(pair.getValue())
-                            + ")")
-                    .toList();
-            Warnings.give("Read as new, but with the length and the time or checksum of a file that is read already: "
-                    + some(pairs) + " Rows of a moved, linked or copied file count twice; keep it outside the input.");
-        }
+    /** Some of the {@link #repeats}, as the end of a sentence. */
+    static String pairs(Map<String, String> originals) {
+        return some(originals.entrySet().stream()
+                .map(pair ->
+                        LocalStorage.readable(pair.getKey()) + " (as " + LocalStorage.readable(pair.getValue()) + ")")
+                .toList());
     }
 
     /** Files that arrive together may agree in length and time by chance, so among them only links count. */

@@ -89,15 +89,20 @@ final class PositionTraces {
         ofStart.ifPresent(keys::add);
         List<Recalled> traces = output.stream()
                 .flatMap(place -> memories.recall(place, keys, false).found().stream())
-                .filter(found -> found.memo().reader().equals(reader))
+                // A job's arguments may change from run to run, as a date does.
+                .filter(found ->
+                        found.memo().reader().equals(reader) || path(found).equals(position))
                 .toList();
 
-        Optional<String> usedUp = ofStart.flatMap(
-                        key -> under(key, traces).filter(Recalled::isInTarget).findFirst())
-                .map(PositionTraces::path);
+        Optional<Recalled> usedUp = ofStart.flatMap(
+                key -> under(key, traces).filter(Recalled::isInTarget).findFirst());
         if (usedUp.isPresent()) {
             resetIsUsed = true;
-            refuseLost(target, owner, usedUp.get());
+            refuseLost(
+                    target,
+                    owner,
+                    path(usedUp.get()),
+                    usedUp.get().memo().reader().equals(reader));
         } else if (!last.exists() && reset.isEmpty() && hasRows.orElse(false)) {
             Warnings.notice("There is no position at " + position + ", so this run adds its input to the rows in "
                     + target + ".");
@@ -123,7 +128,7 @@ final class PositionTraces {
         return URLDecoder.decode(trace.memo().detail(), StandardCharsets.UTF_8);
     }
 
-    private void refuseLost(String target, String owner, String earlier) {
+    private void refuseLost(String target, String owner, String earlier, boolean sameReader) {
         Warnings.refuse(
                 Finding.POSITION_LOST,
                 target + " has rows of " + owner + " that the position " + position + " does not count as read"
@@ -133,7 +138,10 @@ final class PositionTraces {
                                 ? "Put the latest position back"
                                 : "Give the position " + earlier + ", by that path")
                         + ". To go on from today instead, " + PositionCommands.MARK_READ + ". To load all again, empty "
-                        + target + ".");
+                        + target + "."
+                        + (sameReader
+                                ? ""
+                                : " If those rows are another job's, whose position only has the same path, accept this once."));
     }
 
     /** Also leaves the note for the next run. An output without a note may be new, as with one directory for each day. */

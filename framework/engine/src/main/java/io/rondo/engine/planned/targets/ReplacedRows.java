@@ -39,7 +39,7 @@ final class ReplacedRows {
     private final List<PlannedOutput> outputs;
 
     /**
-     * @param incremental the numbers of the incremental inputs
+     * @param incremental the numbers of the inputs of which the job reads only what is new
      * @param outputs begin with those of the plan
      */
     ReplacedRows(

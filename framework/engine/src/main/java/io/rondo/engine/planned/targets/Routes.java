@@ -201,6 +201,12 @@ final class Routes {
         return inputs;
     }
 
+    /** Whether a row that the input gives twice is written twice, to one output or to those of two runs. */
+    boolean addsRowsOf(int input) {
+        return endsOf(input)
+                .anyMatch(end -> end.output.filter(OutputPlan::main).isPresent() && effect(end) == Effect.ADDS);
+    }
+
     /** The tables that keep an input's rows from run to run. */
     List<TrackedSink> tablesOf(int input) {
         return endsOf(input)

@@ -131,10 +131,11 @@ public final class RunIds {
                 .flatMap(target -> target.commits().stream())
                 .map(Evidence.Commit::input)
                 .toList();
+        if (committed.isEmpty() || !comparesFiles) {
+            return committed.isEmpty() ? "" : newFiles.get();
+        }
         try {
-            if (committed.isEmpty() || !comparesFiles) {
-                return committed.isEmpty() ? "" : newFiles.get();
-            } else if (committed.stream().allMatch(InputDigest::isSampled)) {
+            if (committed.stream().allMatch(InputDigest::isSampled)) {
                 return sampled();
             }
             List<String> parts = new ArrayList<>();

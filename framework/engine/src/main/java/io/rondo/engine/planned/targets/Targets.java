@@ -142,8 +142,8 @@ public final class Targets {
         Map<String, String> forSinks = new TreeMap<>(ids.settings());
         forSinks.putAll(listedOutputs);
         if (scope != Scope.NONE) {
-            forSinks.putAll(
-                    new ReplacedRows(job, positions.keySet(), outputs, storages).check(inputs.files(), checks::liesIn));
+            forSinks.putAll(new ReplacedRows(job, increments.resumed(), outputs, storages)
+                    .check(inputs.files(), checks::liesIn));
         }
         if (replacesRows()) {
             // A source may take its snapshot before the job runs, so the reservation would be too late a beginning.

@@ -34,6 +34,8 @@ final class Uploads {
             ".inprogress",
             ".uploading");
 
+    private static final List<String> BRACKETED = List.of("json", "jsonl", "xml");
+
     /** No upload stands still for so long, and no clock is so far ahead. */
     private static final Duration OVERDUE = Duration.ofDays(1);
 
@@ -96,7 +98,8 @@ final class Uploads {
             return false; // the task that reads the file says what is wrong with it
         }
         // JSON or XML that is cut after a bracket has whole rows, or fails its reader. So does a file that is no text.
-        if ("\n\r}]>".indexOf(tail[tail.length - 1]) >= 0 || !isText(tail) || isRenamed(file)) {
+        String ends = BRACKETED.stream().anyMatch(suffix -> endsWith(file.uri(), suffix)) ? "\n\r}]>" : "\n\r";
+        if (ends.indexOf(tail[tail.length - 1]) >= 0 || !isText(tail) || isRenamed(file)) {
             return false;
         }
         Warnings.notice(

@@ -237,7 +237,7 @@ class InputFilesTest {
         String line = "{\"path\":\"hdfs://elsewhere/t/%s.json\",\"size\":0,\"action\":\"add\"}\n";
         Path log = Files.createDirectory(directory.resolve("t/_spark_metadata"));
         Files.writeString(log.resolve("8"), "v1\n" + line.formatted("expired"));
-        Files.writeString(log.resolve("9.compact"), "v1\n" + line.formatted("a") + line.formatted("b"));
+        Files.writeString(log.resolve("9.compact"), "v1\n" + line.formatted("a").repeat(300_000) + line.formatted("b"));
         Files.writeString(log.resolve("10"), "v1\n" + line.formatted("day=1/c"));
         assertReadsAll(3);
 
