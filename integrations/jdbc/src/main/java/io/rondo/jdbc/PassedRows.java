@@ -72,8 +72,7 @@ final class PassedRows {
             tellOfChanges(rows, changed, isId());
         }
         // Values that have begun again may lie where rows are only counted, and be fewer than before. That looks like a
-        // delete
-        // until they reach the rows that have fingerprints.
+        // delete until they reach the rows that have fingerprints.
         if (!vouched && relation.has(last.behind(key)) && !relation.has(key.compared(">=", List.of(last.value())))) {
             source.warn("no row's " + source.column() + " reaches " + position() + " any more. " + restart);
         }
