@@ -124,7 +124,6 @@
     <hash4j.version>0.31.0</hash4j.version>
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.13.4</junit.version>
-    <juniversalchardet.version>2.5.2</juniversalchardet.version>
     <kryo.version>5.7.1</kryo.version>
     <lz4.version>1.11.4</lz4.version>
     <mariadb.version>3.5.6</mariadb.version>
@@ -765,11 +764,6 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.albfernandez</groupId>
-        <artifactId>juniversalchardet</artifactId>
-        <version>${juniversalchardet.version}</version>
       </dependency>
       <dependency>
         <groupId>org.brotli</groupId>

@@ -147,7 +147,6 @@ class ArchitectureTest {
             new Confinement("Iceberg", List.of("org.apache.iceberg..", "org.roaringbitmap.."), "io.rondo.iceberg.."),
             new Confinement("Aalto", List.of("com.fasterxml.aalto.."), "io.rondo.excel"),
             new Confinement("ORC", List.of("org.apache.orc.."), "io.rondo.orc"),
-            new Confinement("juniversalchardet", List.of("org.mozilla.."), "io.rondo.formats.csv"),
             new Confinement("gRPC", List.of("io.grpc.."), "io.rondo.base.rpc.."),
             new Confinement(
                     "Netty",

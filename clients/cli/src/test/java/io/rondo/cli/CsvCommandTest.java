@@ -37,21 +37,17 @@ class CsvCommandTest {
     Path directory;
 
     @Test
-    void theSettingReachesAllTasksAndAGuessedCharacterSetIsToldOnce() throws IOException {
+    void theSettingReachesAllTasks() throws IOException {
         Files.writeString(directory.resolve("Copy.java"), SOURCE);
         Files.writeString(
                 directory.resolve("in.csv"),
                 "Towns\r\nname;area\r\n" + "Malmö;1,5\r\nOslo\r\n".repeat(2000),
                 Charset.forName("windows-1252"));
 
-        assertTrue(submit(ExitCode.BAD_USE, "").contains("-D rondo.csv=short-rows"));
+        assertTrue(submit(ExitCode.BAD_USE, "").contains("line 3 is not valid UTF-8"));
+        assertTrue(submit(ExitCode.BAD_USE, "charset=windows-1252").contains("-D rondo.csv=short-rows"));
         assertTrue(submit(ExitCode.BAD_USE, "shortrows").contains("CSV has no option called shortrows"));
-        List<String> told = submit(ExitCode.SUCCEEDED, "short-rows")
-                .lines()
-                .filter(line -> line.contains("Windows-1252"))
-                .toList();
-        assertTrue(told.size() == 1 && told.get(0).contains("in 2,000 rows"), told.toString());
-        assertTrue(told.get(0).contains("/in.csv. To name"), told.get(0));
+        submit(ExitCode.SUCCEEDED, "charset=windows-1252 short-rows");
         List<String> lines = Files.readAllLines(directory.resolve("out/part-r-00000.csv"));
         assertEquals(2000, Collections.frequency(lines, "Malmö,1.5"));
         assertEquals(2000, Collections.frequency(lines, "Oslo,"));

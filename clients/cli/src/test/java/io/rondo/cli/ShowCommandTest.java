@@ -230,7 +230,7 @@ class ShowCommandTest {
     void whatAJobWouldFailAtIsTold() throws Exception {
         Path damaged =
                 Files.writeString(directory.resolve("a.csv"), "id,x\n1,a\n2,\u0081\n", StandardCharsets.ISO_8859_1);
-        assertShows(damaged, "a.csv, line 3 is damaged or in another character set");
+        assertTrue(show(ExitCode.BAD_USE, "--json", damaged).contains("line 3 is not valid UTF-8"));
         assertShows(file("a.jsonl", "{\"a\":1}\n{\"a\":\n{\"a\":3}\n"), "A row does not fit");
     }
 

@@ -20,6 +20,10 @@ public final class Text {
      * <p>A line ends with LF, CR LF or CR. The keys increase within a compressed file, but they are true offsets only in the
      * file's first split. Avro, Parquet and SequenceFiles are refused.
      *
+     * <p>The text is in the character set that {@code charset=} in the setting {@code rondo.csv} names, else in that of its byte
+     * order mark, else in UTF-8. One task reads a file that is not in UTF-8, and its keys count the bytes that it would have in
+     * UTF-8. Invalid bytes fail such a file. In UTF-8 they are kept, and text outputs write them back.
+     *
      * @param paths as in {@link Input}
      */
     public static Input<Long, String> lines(String... paths) {
@@ -37,7 +41,7 @@ public final class Text {
     /**
      * The texts between the occurrences of a separator, each under the byte offset at which it begins, as with Hadoop's
      * {@code textinputformat.record.delimiter}. Any text after the last separator is a record too, even a single line end.
-     * Files are decompressed and read as UTF-8, and a record must fit in {@code rondo.max-record-size}. A file is split
+     * Files are decompressed and decoded as for {@link #lines}, and a record must fit in {@code rondo.max-record-size}. A file is split
      * among tasks unless the separator can overlap itself, as two line feeds can.
      *
      * @param separator not part of any record. It is taken literally, so two line feeds do not match Windows line ends.
@@ -52,7 +56,7 @@ public final class Text {
     }
 
     /**
-     * The whole text of each file, under the file's URI. Files are decompressed and read as UTF-8, and must fit in
+     * The whole text of each file, under the file's URI. Files are decompressed and decoded as for {@link #lines}, and must fit in
      * {@code rondo.max-record-size}.
      */
     public static Input<String, String> wholeFiles(String... paths) {

@@ -4,8 +4,9 @@ import io.rondo.api.Input;
 import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.formats.Csv;
-import io.rondo.formats.Json;
 import io.rondo.formats.csv.CsvOptions;
+import io.rondo.formats.json.JsonInput;
+import io.rondo.formats.json.RowShape;
 import io.rondo.formats.shape.Shape;
 import io.rondo.formats.table.FileTable;
 import io.rondo.formats.table.Row;
@@ -13,6 +14,7 @@ import io.rondo.formats.table.Rows;
 import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +23,7 @@ import java.util.OptionalInt;
 /** Reads back the files that a copy has written. Their dialect is known, so nothing is guessed from a sample. */
 record CopiedFiles(String format) {
     private static final CsvOptions AS_WRITTEN = CsvOptions.DEFAULT
+            .withCharset(StandardCharsets.UTF_8)
             .withSkippedLines(0)
             .withQuote('"')
             .withTrimming(false)
@@ -56,7 +59,8 @@ record CopiedFiles(String format) {
             case "parquet", "avro" -> Rows.input(copy.name(), copy);
             case "csv" -> Csv.rows(copy.name(), rows, AS_WRITTEN.withDelimiter(','));
             case "tsv" -> Csv.rows(copy.name(), rows, AS_WRITTEN.withDelimiter('\t'));
-            default -> Json.rows(copy.name(), rows);
+            default ->
+                new JsonInput<>(rows, List.of(), RowShape.OBJECTS, Optional.of(StandardCharsets.UTF_8)).at(copy.name());
         };
     }
 }

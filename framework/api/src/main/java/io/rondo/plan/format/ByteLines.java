@@ -5,13 +5,27 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.Optional;
 
 /** Reads lines as views of the buffer, with their byte offset as key. No object is created for a line. */
-public final class ByteLines extends LineFormat<Long, ByteView> {
+public final class ByteLines extends TextFormat<Long, ByteView> {
+    public ByteLines() {
+        this(Optional.empty());
+    }
+
+    ByteLines(Optional<Charset> named) {
+        super(named);
+    }
+
+    @Override
+    ByteLines in(Optional<Charset> charset) {
+        return new ByteLines(charset);
+    }
+
     @Override
     public LineReader<Long, ByteView> open(InputFile file, FileSlice slice) throws IOException {
-        return new LineReader<>(file, slice) {
+        return new LineReader<>(file, slice, named) {
             private final ByteView view = new ByteView();
 
             @Override

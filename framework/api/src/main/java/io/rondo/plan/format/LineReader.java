@@ -8,6 +8,7 @@ import io.rondo.plan.compress.DecompressedSlice;
 import io.rondo.plan.compress.Decompression;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.Optional;
 
 /**
@@ -18,10 +19,22 @@ public abstract class LineReader<K, V> implements RecordReader<K, V> {
     final LineScanner lines;
     private final DecompressedSlice compressed;
 
-    LineReader(InputFile file, FileSlice slice) throws IOException {
+    /** Where {@link #offset} ends, since recoded text can be longer than its file. */
+    private long lastOffset = Long.MAX_VALUE;
+
+    /** @param named the character set that the job names */
+    LineReader(InputFile file, FileSlice slice, Optional<Charset> named) throws IOException {
         this(file, slice, LineEnds.ANY);
+        try {
+            lastOffset = lines.recodes(named) ? slice.start() + slice.length() : lastOffset;
+        } catch (IOException e) {
+            try (compressed) {
+                throw e;
+            }
+        }
     }
 
+    /** Takes the bytes for UTF-8. */
     LineReader(InputFile file, FileSlice slice, LineEnds ends) throws IOException {
         Optional<Decompression> compression = Compressions.declared(slice);
         boolean named = slice.compression().isPresent();
@@ -66,7 +79,7 @@ public abstract class LineReader<K, V> implements RecordReader<K, V> {
 
     @Override
     public final long offset() {
-        return compressed == null ? lines.offset() : compressed.compressedPosition();
+        return compressed == null ? Math.min(lines.offset(), lastOffset) : compressed.compressedPosition();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.rondo.plan.format;
 import io.rondo.api.codec.ByteView;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.plan.bytes.Utf8;
 import java.io.IOException;
 
 /**
@@ -25,5 +26,10 @@ public final class LineRuns extends LineReader<Long, ByteView> {
     @Override
     public ByteView value() {
         return view.set(lines.bytes(), lines.start(), lines.passBufferedLines() - lines.start());
+    }
+
+    /** Whether the current value is valid UTF-8. */
+    public boolean isUtf8(ByteView run) {
+        return lines.isAscii() || Utf8.isValid(run.bytes, run.offset, run.offset + run.length);
     }
 }

@@ -9,6 +9,7 @@ import io.rondo.plan.compress.DecompressedSlice;
 import io.rondo.plan.compress.Decompression;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -24,7 +25,7 @@ final class LineScanner {
     /** The bytes of a CR LF, or of a CR and what shows that it is alone. */
     private static final int MAX_LINE_END = 2;
 
-    private final InputFile file;
+    private InputFile file;
     private final FileSlice slice;
     private final boolean endsAtCr;
     private final RecordLimit limit = RecordLimit.current();
@@ -113,6 +114,22 @@ final class LineScanner {
         return Compressions.ofHead(uri, buffer, filled);
     }
 
+    /** Finds the file's character set, before the first line is read. Returns whether that is another than UTF-8. */
+    boolean recodes(Optional<Charset> named) throws IOException {
+        if (slice.start() == 0 && filled == 0) {
+            read(buffer.length);
+        }
+        byte[] mark = Arrays.copyOf(buffer, Math.min(filled, TextCharset.MARK_BYTES));
+        Optional<Charset> charset = SliceCharset.recoded(file, slice, named, mark);
+        if (charset.isPresent()) {
+            file = RecodedText.of(slice.uri(), Arrays.copyOf(buffer, filled), file, charset.get());
+            sliceEnd = slice.start() == 0 ? Long.MAX_VALUE : 0;
+            filled = 0;
+            atEnd = false;
+        }
+        return charset.isPresent();
+    }
+
     /** Moves to the next line that starts in the slice. */
     boolean next() throws IOException {
         if (bufferAt + next >= sliceEnd) {
@@ -170,18 +187,13 @@ final class LineScanner {
      * Skips the byte order mark U+FEFF, which tools on Windows write at the start of a file. It is not part of the
      * text.
      */
-    private void skipByteOrderMark() throws IOException {
+    private void skipByteOrderMark() {
         if (bufferAt + lineStart != 0 || lineEnd - lineStart < 2) {
             return;
         }
         int first = (buffer[lineStart] & 0xff) << 8 | buffer[lineStart + 1] & 0xff;
         if (first == 0xEFBB && lineEnd - lineStart > 2 && (buffer[lineStart + 2] & 0xff) == 0xBF) {
             lineStart += 3;
-        } else if (first == 0xFFFE && lineStart + 3 < filled && buffer[lineStart + 3] == 0
-                || first == 0xFEFF && buffer[lineStart + 2] == 0) {
-            throw UnreadableInput.ofUnnamedFile(
-                    "the file is text in UTF-16, and lines are read in UTF-8 or as bytes: convert it, with"
-                            + " iconv -f UTF-16 -t UTF-8 for example");
         }
     }
 
@@ -209,8 +221,10 @@ final class LineScanner {
         try {
             buffer = Arrays.copyOf(buffer, 2L * buffer.length < limit.bytes() ? 2 * buffer.length : largest);
         } catch (OutOfMemoryError e) { // the setting is too high for the heap, or other tasks have long lines too
-            UnreadableInput refused = refusal(place() + " is longer than " + (buffer.length >> 20)
-                    + " MiB, and the heap has no room for more of it");
+            UnreadableInput refused = TextCharset.refusal(
+                    slice.uri(),
+                    place() + " is longer than " + (buffer.length >> 20)
+                            + " MiB, and the heap has no room for more of it");
             refused.initCause(e);
             throw refused;
         }
@@ -225,10 +239,6 @@ final class LineScanner {
                 : "a line near byte " + compressed.compressedPosition();
     }
 
-    private UnreadableInput refusal(String problem) {
-        return new UnreadableInput("The file " + slice.uri() + " cannot be read: " + problem + ".");
-    }
-
     /**
      * Appends this many bytes to the buffer, or all that are left. Returns false if there were none. Batches of lines end
      * where the buffer does, and must not depend on how many bytes a file gives at once.
@@ -240,7 +250,7 @@ final class LineScanner {
             atEnd = read < 0;
             filled += Math.max(0, read);
         }
-        if (compressed != null) {
+        if (file == compressed) {
             sliceEnd = compressed.end();
         }
         ascii = ascii && ByteScan.isAscii(buffer, before, filled);
@@ -250,6 +260,10 @@ final class LineScanner {
     /** Decodes a part of {@link #bytes}. */
     String text(int start, int length) {
         return ascii ? Utf8.decodeAscii(buffer, start, length) : Utf8.decode(buffer, start, length);
+    }
+
+    boolean isAscii() {
+        return ascii;
     }
 
     byte[] bytes() {

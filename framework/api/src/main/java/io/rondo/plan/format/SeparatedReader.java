@@ -9,6 +9,7 @@ import io.rondo.plan.compress.DecompressedSlice;
 import io.rondo.plan.compress.Decompression;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -19,10 +20,8 @@ import java.util.Optional;
 abstract class SeparatedReader<K> implements RecordReader<K, String> {
     private static final int BUFFER = 1 << 16;
     private static final byte[] UTF_8_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
-    private static final byte[] UTF_16_LE_MARK = {(byte) 0xFF, (byte) 0xFE};
-    private static final byte[] UTF_16_BE_MARK = {(byte) 0xFE, (byte) 0xFF};
 
-    private final InputFile file;
+    private InputFile file;
     /** The file if it is compressed; otherwise null. */
     private final DecompressedSlice compressed;
 
@@ -39,11 +38,14 @@ abstract class SeparatedReader<K> implements RecordReader<K, String> {
     /** Whether that text belongs to an earlier slice. */
     private boolean skipping;
 
+    /** Whether the first slice reads the whole file, through a decoder. */
+    private boolean recoded;
+
     private boolean done;
     private long position;
     private String text;
 
-    SeparatedReader(InputFile file, FileSlice slice, byte[] separator) throws IOException {
+    SeparatedReader(InputFile file, FileSlice slice, Optional<Charset> named, byte[] separator) throws IOException {
         // A file is cut into slices only after its first bytes were looked at.
         Optional<Decompression> compression =
                 slice.length() >= slice.fileLength() ? Compressions.of(file, slice) : Compressions.declared(slice);
@@ -53,6 +55,28 @@ abstract class SeparatedReader<K> implements RecordReader<K, String> {
         this.separator = separator;
         this.skipping = slice.start() > 0;
         this.bufferAt = compressed == null ? slice.start() : Math.max(0, compressed.firstLine() - 1);
+        try {
+            findCharset(named);
+        } catch (IOException e) {
+            try (compressed) {
+                throw e;
+            }
+        }
+    }
+
+    private void findCharset(Optional<Charset> named) throws IOException {
+        for (boolean more = !skipping; more && filled < TextCharset.MARK_BYTES; ) {
+            more = fill();
+        }
+        byte[] head = Arrays.copyOf(buffer, filled);
+        Optional<Charset> charset = SliceCharset.recoded(file, slice, named, head);
+        if (charset.isPresent()) {
+            file = RecodedText.of(slice.uri(), head, file, charset.get());
+            recoded = true;
+            filled = 0;
+            done = skipping;
+            skipping = false;
+        }
     }
 
     @Override
@@ -81,7 +105,8 @@ abstract class SeparatedReader<K> implements RecordReader<K, String> {
     }
 
     private boolean isInSlice(int index) {
-        return bufferAt + index < (compressed == null ? slice.start() + slice.length() : compressed.end() - 1);
+        return recoded
+                || bufferAt + index < (compressed == null ? slice.start() + slice.length() : compressed.end() - 1);
     }
 
     /** Returns the index of the next separator, or {@link #filled} if there is none. */
@@ -131,12 +156,10 @@ abstract class SeparatedReader<K> implements RecordReader<K, String> {
         return read >= 0;
     }
 
-    /** Skips a byte order mark, and refuses what is no text in UTF-8. */
+    /** Skips a byte order mark, and refuses what is still compressed. */
     private void checkHead(int end) throws UnreadableInput {
         if (matches(UTF_8_MARK, 0, end)) {
             start = UTF_8_MARK.length;
-        } else if (matches(UTF_16_LE_MARK, 0, end) || matches(UTF_16_BE_MARK, 0, end)) {
-            throw refusal("it is text in UTF-16. Convert it, with iconv -f UTF-16 -t UTF-8 for example");
         } else if (compressed != null
                 && slice.compression().isEmpty()
                 && Compressions.ofHead(slice.uri(), buffer, filled).isPresent()) {
@@ -157,7 +180,7 @@ abstract class SeparatedReader<K> implements RecordReader<K, String> {
     }
 
     private UnreadableInput refusal(String problem) {
-        return new UnreadableInput("The file " + slice.uri() + " cannot be read: " + problem + ".");
+        return TextCharset.refusal(slice.uri(), problem);
     }
 
     /** Where the text starts; in a compressed file, as {@link DecompressedSlice} counts. */
@@ -172,7 +195,9 @@ abstract class SeparatedReader<K> implements RecordReader<K, String> {
 
     @Override
     public final long offset() {
-        return compressed == null ? position : compressed.compressedPosition();
+        return compressed == null
+                ? (recoded ? Math.min(position, slice.length()) : position)
+                : compressed.compressedPosition();
     }
 
     @Override

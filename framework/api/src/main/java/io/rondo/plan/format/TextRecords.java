@@ -2,34 +2,40 @@ package io.rondo.plan.format;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
-import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.RecordReader;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /** Reads the texts between separators, with their byte offset as key. */
-public final class TextRecords implements InputFormat<Long, String> {
+public final class TextRecords extends TextFormat<Long, String> {
     private final byte[] separator;
 
     public TextRecords(String separator) {
-        this.separator = separator.getBytes(StandardCharsets.UTF_8);
+        this(separator.getBytes(StandardCharsets.UTF_8), Optional.empty());
+    }
+
+    private TextRecords(byte[] separator, Optional<Charset> named) {
+        super(named);
+        this.separator = separator;
+    }
+
+    @Override
+    TextRecords in(Optional<Charset> charset) {
+        return new TextRecords(separator, charset);
     }
 
     @Override
     public RecordReader<Long, String> open(InputFile file, FileSlice slice) throws IOException {
-        return new SeparatedReader<>(file, slice, separator) {
+        return new SeparatedReader<>(file, slice, named, separator) {
             @Override
             public Long key() {
                 return position();
             }
         };
-    }
-
-    @Override
-    public boolean decompresses() {
-        return true;
     }
 
     /** If two occurrences of the separator can overlap, only a reader that begins at the start knows which one counts. */
@@ -40,7 +46,7 @@ public final class TextRecords implements InputFormat<Long, String> {
                 return false;
             }
         }
-        return true;
+        return super.splittable();
     }
 
     @Override

@@ -11,7 +11,9 @@ import io.rondo.api.io.RecordReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -50,14 +52,42 @@ class LinesTest {
         assertEquals(expected(text), lines);
     }
 
-    @Test
-    void textInUtf16IsRefused() {
-        List<byte[]> files =
-                List.of("a b\n".getBytes(StandardCharsets.UTF_16), "\uFEFFa b\n".getBytes(StandardCharsets.UTF_16LE));
-        for (byte[] file : files) {
-            IOException refused = assertThrows(IOException.class, () -> read(file, 0, file.length));
-            assertTrue(refused.getMessage().contains("UTF-16"), refused::getMessage);
+    @Property
+    void markedAndNamedTextIsRecoded(
+            @ForAll("texts") String ascii, @ForAll @IntRange(min = 1, max = 20) int sliceLength) throws Exception {
+        String text = "ğ" + ascii;
+        for (String charset : List.of("UTF-16BE", "UTF-16LE", "UTF-32LE", "windows-1254")) {
+            boolean marked = charset.startsWith("UTF");
+            byte[] file = ((marked ? "\uFEFF" : "") + text).getBytes(charset);
+            Map<String, String> settings = marked ? Map.of() : Map.of("rondo.csv", "skip=1 charset=" + charset);
+            assertEquals(expected(text), all(new TextLines().configured(settings), file, sliceLength));
+            assertEquals(List.of(text), all(new TextFiles().configured(settings), file, file.length));
+            assertEquals(
+                    List.of(text.split("b")),
+                    all(new TextRecords("b").configured(settings), file, sliceLength)
+                            .subList(0, text.split("b").length));
         }
+    }
+
+    private static List<String> all(InputFormat<?, String> format, byte[] file, int sliceLength) throws Exception {
+        List<String> texts = new ArrayList<>();
+        for (int start = 0; start < file.length; start += sliceLength) {
+            var slice = new FileSlice(
+                    "file:/a", "", start, Math.min(sliceLength, file.length - start), file.length, List.of());
+            try (var reader = format.open(new Memory(file), slice)) {
+                while (reader.next()) {
+                    texts.add(reader.value());
+                }
+            }
+        }
+        return texts;
+    }
+
+    @Test
+    void damagedUtf16IsRefusedWithItsLine() {
+        byte[] file = Arrays.copyOf("a\nb".getBytes(StandardCharsets.UTF_16), 7);
+        IOException refused = assertThrows(IOException.class, () -> read(file, 0, file.length));
+        assertTrue(refused.getMessage().contains("line 2 is not valid UTF-16"), refused::getMessage);
     }
 
     @Property

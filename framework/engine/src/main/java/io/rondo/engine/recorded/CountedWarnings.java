@@ -76,23 +76,6 @@ public final class CountedWarnings {
 
     /** @param counters of a task or a job */
     public static List<String> of(Map<String, Long> counters) {
-        List<String> warnings = new ArrayList<>();
-        long rows = counters.getOrDefault(CounterNames.WINDOWS_1252_ROWS, 0L);
-        if (rows > 0) {
-            warnings.add(String.format(
-                    Locale.ROOT,
-                    "Text that is not UTF-8 was read as Windows-1252, in %,d %s of %s. To name the character set, use "
-                            + new Advice("CsvOptions.withCharset or ", "").inWarning() + "-D rondo.csv=charset=NAME.",
-                    rows,
-                    rows == 1 ? "row" : "rows",
-                    files(counters, rows)));
-        }
-
-        warnings.addAll(texts(counters));
-        return warnings;
-    }
-
-    private static List<String> texts(Map<String, Long> counters) {
         Map<String, String> byHash = new TreeMap<>();
         long missing = counters.getOrDefault(GIVEN, 0L);
         for (var counter : new TreeMap<>(counters).entrySet()) {
@@ -108,19 +91,5 @@ public final class CountedWarnings {
             texts.add("The tasks gave more warnings than a job keeps. Their logs have all of them.");
         }
         return texts;
-    }
-
-    /** The files that counters name, which may account for less than all rows. */
-    private static String files(Map<String, Long> counters, long total) {
-        String prefix = CounterNames.WINDOWS_1252_FILE;
-        List<String> places = new ArrayList<>();
-        long elsewhere = total;
-        for (var counter : new TreeMap<>(counters).entrySet()) {
-            if (counter.getKey().startsWith(prefix)) {
-                places.add(counter.getKey().substring(prefix.length()));
-                elsewhere -= counter.getValue();
-            }
-        }
-        return places.isEmpty() ? "CSV" : String.join(", ", places) + (elsewhere > 0 ? " and other files" : "");
     }
 }

@@ -1,7 +1,5 @@
 package io.rondo.engine.recorded;
 
-import io.rondo.base.text.Excerpt;
-
 /** The names of counters outside of a program, where group and name are one string. */
 public final class CounterNames {
     /** The counter of the scratch files that were written because memory was too small. */
@@ -15,12 +13,6 @@ public final class CounterNames {
 
     /** The counter of the rows and records that were set aside. Only a job that would set them aside has it. */
     public static final String REJECTED_ROWS = "rondo.rejected-rows";
-
-    /** The counter of the rows of CSV that were not UTF-8, and were read as Windows-1252 for want of an option. */
-    public static final String WINDOWS_1252_ROWS = "rondo.windows-1252-rows";
-
-    /** Begins a counter of those among these rows that one file has. A job has it for a few files only. */
-    public static final String WINDOWS_1252_FILE = WINDOWS_1252_ROWS + " in ";
 
     /** With the number of an output, the counter of the tasks that have appended files to it. Only a job with a list beside it needs that. */
     public static final String FILLED = "rondo.tasks-appending-to-";
@@ -57,20 +49,6 @@ public final class CounterNames {
     /** The same for any group, to look a counter up. */
     public static String joined(String group, String name) {
         return group + "." + (name.indexOf('.') < 0 ? name : name.replace(".", "\\."));
-    }
-
-    /** {@link #WINDOWS_1252_FILE}, and as much of the end of a file's URI as a name has room for. */
-    public static String ofWindows1252File(String uri) {
-        String name = WINDOWS_1252_FILE + uri;
-        for (int chars = uri.length(); !CounterLimits.isShort(name); chars--) {
-            name = WINDOWS_1252_FILE + "…" + Excerpt.end(uri, chars);
-        }
-        return name;
-    }
-
-    /** Whether a counter names a file as an example. */
-    public static boolean isExample(String name) {
-        return name.startsWith(WINDOWS_1252_FILE);
     }
 
     /** Whether a counter belongs to a program, and not to the engine. */

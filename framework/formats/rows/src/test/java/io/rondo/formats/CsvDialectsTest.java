@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -211,20 +210,13 @@ class CsvDialectsTest {
     }
 
     @Test
-    void anotherScriptAfterTheFirstRowsIsNotSetAside() {
-        var file = saved("id,name\n" + "1,a\n".repeat(150) + "2,Самара\n3,Уфа\n", Charset.forName("windows-1251"));
-        String message = assertThrows(UnreadableInput.class, () -> withRejects(file, new ArrayList<>()))
-                .getMessage();
-        assertTrue(message.contains("rondo.csv=charset="), message);
-    }
-
-    @Test
-    void aRowInNoCharacterSetIsSetAsideUnlessTheFileIsInAnother() throws Exception {
-        List<Long> lines = new ArrayList<>();
-        assertEquals(TWO, withRejects(saved("id,name\n1,Malmö\n7,a\u0081\n2,Évora\n", ISO_8859_1), lines));
-        assertEquals(List.of(3L), lines);
-        var russian = saved("id,name\n1,Уфа\n2,Самара\n3,Казань\n4,Москва\n", Charset.forName("windows-1251"));
-        assertThrows(UnreadableInput.class, () -> withRejects(russian, lines));
+    void invalidBytesFailTheFileEvenWithRejects() {
+        for (int before : new int[] {0, 150, 40_000}) {
+            var file = saved("id,name\n" + "1,a\n".repeat(before) + "2,Muğla\n", Charset.forName("windows-1254"));
+            String message = assertThrows(UnreadableInput.class, () -> withRejects(file, new ArrayList<>()))
+                    .getMessage();
+            assertTrue(message.contains("line " + (before + 2)) && message.contains("rondo.csv=charset="), message);
+        }
     }
 
     private static List<Town> withRejects(MemoryFile file, List<Long> rejectedLines) throws Exception {
@@ -305,30 +297,37 @@ class CsvDialectsTest {
     }
 
     @Test
-    void characterSetsAreFound() throws IOException {
+    void aCharacterSetIsNamedOrMarked() throws IOException {
         String text = "id,name\r\n1,Malmö\r\n2,\"Évora\"\r\n";
         for (Charset charset : List.of(UTF_16LE, UTF_16BE, WINDOWS)) {
-            assertRead(TWO, saved(text, charset), TOWNS);
+            assertRefused(
+                    saved(text, charset), TOWNS, charset.equals(WINDOWS) ? "line 2" : "line 1", "charset=" + charset);
+            assertRead(TWO, saved(text, charset), towns(DEFAULT.withCharset(charset)));
         }
+        assertRefused(saved("\uFEFF" + text, UTF_8), towns(DEFAULT.withCharset(WINDOWS)), "mark of UTF-8");
+        assertRead(TWO, saved("\uFEFF" + text, UTF_16LE), towns(DEFAULT.withCharset(UTF_16LE)));
+        assertRefused(
+                saved(text + "3,\u0081\n", ISO_8859_1), towns(DEFAULT.withCharset(WINDOWS)), "line 4", "not valid");
         for (Charset charset : List.of(UTF_16LE, UTF_16BE, Charset.forName("UTF-32LE"))) {
             assertRead(TWO, saved("\uFEFF" + text.replace(',', '\t'), charset), TOWNS);
         }
         record Size(@Column("Maß") String text) {}
-        assertRead(List.of(new Size("«été» 5 €")), saved("Maß\n«été» 5 €\n", WINDOWS), Csv.rows("in", Size.class));
+        assertRead(
+                List.of(new Size("«été» 5 €")),
+                saved("Maß\n«été» 5 €\n", WINDOWS),
+                Csv.rows("in", Size.class, DEFAULT.withCharset(WINDOWS)));
     }
 
     @Test
-    void whatCannotBeWindows1252NamesTheOption() throws IOException {
+    void whatIsNotUtf8NamesTheOption() throws IOException {
         Map<String, String> names = Map.of("windows-1251", "Самара", "Shift_JIS", "ポ、ソ表", "ISO-8859-7", "Αθηνα");
         for (var name : names.entrySet()) {
             Charset charset = Charset.forName(name.getKey());
             MemoryFile file = saved("id|name\n1|" + name.getValue() + "\n", charset);
-            assertRefused(file, TOWNS, "line 2", "withCharset", "rondo.csv=charset=");
+            assertRefused(file, TOWNS, "line 2", "rondo.csv=charset=");
             assertRead(List.of(new Town(1, name.getValue())), file, towns(DEFAULT.withCharset(charset)));
             record Id(long id) {}
-            if (!name.getKey().equals("Shift_JIS")) { // one of its characters ends with a bar
-                assertRead(List.of(new Id(1)), file, Csv.rows("in", Id.class));
-            }
+            assertRefused(file, Csv.rows("in", Id.class), "line 2");
         }
         assertRefused(saved("id,name\n1,Malmö\n", WINDOWS), towns(DEFAULT.withCharset(UTF_8)), "not valid", "UTF-8");
     }
@@ -450,37 +449,10 @@ class CsvDialectsTest {
     }
 
     @Test
-    void aPreviewShowsWordsInTheLatinSetsThatFit() throws IOException {
-        for (String sample : List.of(
-                "windows-1250 Dvořák Benešov",
-                "windows-1250 Šťastný Plzeň",
-                "ISO-8859-2 Dvořák Benešov",
-                "windows-1254 Yılmaz Eskişehir")) {
-            String[] words = sample.split(" ", -1);
-            var file = saved("id,name\n1," + words[1] + "\n2," + words[2] + "\n", Charset.forName(words[0]));
-            String notes = preview(file, "").warnings().toString();
-            List<String> readable = Pattern.compile("(\\S+) gives \"(.*?)\"")
-                    .matcher(notes)
-                    .results()
-                    .filter(offer ->
-                            List.of(words).containsAll(List.of(offer.group(2).split(" ", -1))))
-                    .map(offer -> offer.group(1))
-                    .toList();
-            assertEquals(List.of(words[0]), readable, notes);
-            assertEquals(
-                    List.of(List.of("1", words[1]), List.of("2", words[2])),
-                    preview(file, "charset=" + words[0]).rows());
-        }
-        String german =
-                preview(saved("id,name\n1,Köln\n", WINDOWS), "").warnings().toString();
-        assertTrue(german.contains("read as Windows-1252") && !german.contains(" gives "), german);
-    }
-
-    @Test
     void aPreviewNeedsNoRecord() throws IOException {
-        CsvPreview report =
-                preview(saved("Prices;;\n\nitem;euros;2024\nthé;1,5;\n\"a\nb\";2,5;3\nshort\n", WINDOWS), "");
-        assertEquals("semicolons, Windows-1252, header in line 3, fields of several lines", report.dialect());
+        CsvPreview report = preview(
+                saved("Prices;;\n\nitem;euros;2024\nthé;1,5;\n\"a\nb\";2,5;3\nshort\n", UTF_8), "");
+        assertEquals("semicolons, UTF-8, header in line 3, fields of several lines", report.dialect());
         assertEquals(List.of("item", "euros", "2024"), report.names());
         assertEquals(List.of(Arrays.asList("thé", "1,5", null), List.of("a\nb", "2,5", "3")), report.rows());
         assertEquals(0, report.badRows());
@@ -523,36 +495,6 @@ class CsvDialectsTest {
             String message = assertThrows(UnreadableInput.class, () -> file.rows(input.format(), size))
                     .getMessage();
             assertTrue(Arrays.stream(parts).allMatch(message::contains), message);
-        }
-    }
-
-    @Test
-    void shortWordsOfAnotherScriptAreJudgedTogether() throws IOException {
-        Map<String, String> towns = Map.of(
-                "GB18030",
-                "北京 上海 广州",
-                "EUC-KR",
-                "서울 부산 대구",
-                "Big5",
-                "台北市 高雄市 台中市",
-                "Shift_JIS",
-                "トウキョウ ナゴヤ",
-                "windows-1251",
-                "Уфа Омск Тула");
-        for (var each : towns.entrySet()) {
-            MemoryFile file =
-                    saved("id,name\n1," + each.getValue().replace(" ", "\n1,") + "\n", Charset.forName(each.getKey()));
-            assertRefused(file, TOWNS, "line 2", "charset=" + each.getKey());
-            CsvPreview shown = CsvPreview.of(file, file.slice(0, file.bytes.length), "", 9);
-            assertEquals(each.getValue().split(" ")[0], shown.rows().get(0).get(1));
-            assertTrue(
-                    shown.options().contains(each.getKey())
-                            && shown.warnings().toString().contains("seems to be"),
-                    shown.toString());
-        }
-        for (String western : List.of(
-                "AÇÃO", "£5 £7 °C ±3 µg ½ “hi” – don’t", "€€€", "«été»", "Þórshöfn Þórð Garðabær", "ÄÄNESTÄÄ")) {
-            assertRead(List.of(new Town(1, western)), saved("id,name\n1," + western + "\n", WINDOWS), TOWNS);
         }
     }
 }

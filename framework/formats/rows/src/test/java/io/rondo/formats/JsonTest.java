@@ -8,15 +8,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Input;
+import io.rondo.formats.json.JsonFile;
 import io.rondo.formats.json.JsonSample;
 import io.rondo.plan.compress.UnreadableInput;
+import io.rondo.plan.format.Configurable;
 import io.rondo.plan.format.RecordLimit;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The shapes of JSON files. In their texts, an apostrophe stands for a quote. */
@@ -30,11 +34,21 @@ class JsonTest {
     private static final String YEW = "{'age':5,'kind':'yew'}";
 
     @Test
-    void textThatIsNotUtf8NamesTheCause() {
+    void textThatIsNotUtf8NeedsItsCharacterSet() throws IOException {
         record Town(String name) {}
-        for (String text : List.of("{\"name\":\"Köln\"}\n", "[{\"name\":\"Köln\"}]")) {
-            new MemoryFile("a.json", text.getBytes(StandardCharsets.ISO_8859_1))
-                    .assertRefused(Json.rows("in", Town.class), "is not UTF-8");
+        var towns = Json.rows("in", Town.class);
+        var named = ((Configurable<Long, Town>) towns.format()).configured(Map.of("rondo.csv", "charset=cp1254"));
+        for (int before : new int[] {0, 9000}) {
+            for (String form : List.of("%s", "[%s]")) {
+                String rows = "{\"name\":\"a\"}%s\n"
+                                .formatted(form.equals("%s") ? "" : ",")
+                                .repeat(before) + "{\"name\":\"Muğla\"}\n";
+                var file = new MemoryFile("a.json", form.formatted(rows).getBytes(Charset.forName("cp1254")));
+                String message = assertThrows(UnreadableInput.class, () -> file.rows(towns.format(), 50_000))
+                        .getMessage();
+                assertTrue(message.contains("line " + (before + 1) + " is not valid UTF-8"), message);
+                assertEquals(new Town("Muğla"), file.rows(named, 50_000).get(before));
+            }
         }
     }
 
@@ -69,10 +83,12 @@ class JsonTest {
     void utf16IsRead() throws IOException {
         String kind = "ë😀".repeat(6000);
         String text = "{\"kind\":\"" + kind + "\"}\r\n";
-        for (byte[] bytes : List.of(text.getBytes(UTF_16), text.getBytes(UTF_16LE))) {
+        for (byte[] bytes : List.of(text.getBytes(UTF_16), ("\uFEFF" + text).getBytes(UTF_16LE))) {
             assertEquals(List.of(new Tree(null, kind)), new MemoryFile("wide", bytes).rows(TREES.format(), 9000));
-            new MemoryFile("cut", Arrays.copyOf(bytes, bytes.length - 1)).assertRefused(TREES, "begins as UTF-16 does");
+            new MemoryFile("cut", Arrays.copyOf(bytes, bytes.length - 1))
+                    .assertRefused(TREES, "line 1 is not valid UTF-16");
         }
+        new MemoryFile("bare", text.getBytes(UTF_16LE)).assertRefused(TREES, "charset=UTF-16LE");
     }
 
     @Test
@@ -145,9 +161,9 @@ class JsonTest {
                         List.of("park", "trees"),
                         List.of(Map.of("a", 1L, "b", List.of(new BigDecimal("0.50"))), Map.of("a", "x")),
                         0),
-                JsonSample.of(file, file.slice(0, file.bytes.length), 2));
+                JsonSample.of(new JsonFile(file, file.slice(0, file.bytes.length), Optional.empty()), 2));
         MemoryFile lines = file("{'trees':[{}]}\n".repeat(2));
-        JsonSample sample = JsonSample.of(lines, lines.slice(0, lines.bytes.length), 5);
+        JsonSample sample = JsonSample.of(new JsonFile(lines, lines.slice(0, lines.bytes.length), Optional.empty()), 5);
         assertTrue(sample.members().isEmpty() && sample.rows().size() == 2, sample.toString());
     }
 

@@ -11,12 +11,10 @@ import io.rondo.formats.preview.Preview;
 import io.rondo.formats.row.Column;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
@@ -146,32 +144,5 @@ class OtherSystemsTest {
                             .rows(Csv.rows("in", Note.class, CsvOptions.DEFAULT.withBackslashEscapes())));
         }
         assertHas("backslash-escapes", show("oak", inches, "tea").notes());
-    }
-
-    private static List<Note> readEncoded(String charset, String words) throws IOException {
-        return new MemoryFile("a.csv", table(words.split(" ")).getBytes(Charset.forName(charset)))
-                .rows(Csv.rows("in", Note.class));
-    }
-
-    @Test
-    void wordsWithoutLatinLettersAreNotWindows1252() throws IOException {
-        Map.of(
-                        "windows-1251",
-                        "да да кг шт",
-                        "GBK",
-                        "男 是 否",
-                        "windows-1255",
-                        "כן לא",
-                        "windows-1256",
-                        "نعم لا أحمد",
-                        "windows-1253",
-                        "ναι όχι")
-                .forEach((charset, words) ->
-                        assertRefused("neither UTF-8 nor Windows-1252", () -> readEncoded(charset, words)));
-        for (String words : List.of("à é £ € ö€ö ö–ö", "±½ ±¼ §§", "þú þá Reykjavík")) {
-            assertEquals(
-                    List.of(words.split(" ")),
-                    readEncoded("windows-1252", words).stream().map(Note::value).toList());
-        }
     }
 }

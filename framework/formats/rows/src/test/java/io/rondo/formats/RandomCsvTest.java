@@ -141,7 +141,7 @@ class RandomCsvTest {
         return BigDecimal.valueOf(random.nextInt(100_000), 2);
     }
 
-    /** Rows as some program saves them. Only backslashes need an option. */
+    /** Rows as some program saves them. Only backslashes and a character set without a mark need an option. */
     private final class Saved {
         final List<Item> items = new ArrayList<>();
         final char delimiter = pick(',', ';', '\t', '|');
@@ -197,7 +197,10 @@ class RandomCsvTest {
         }
 
         InputFormat<Long, Item> format() {
-            return Csv.rows("in", Item.class, escapes ? CsvOptions.DEFAULT.withBackslashEscapes() : CsvOptions.DEFAULT)
+            CsvOptions options = charset.equals("UTF-8") || text.charAt(0) == '\uFEFF'
+                    ? CsvOptions.DEFAULT
+                    : CsvOptions.DEFAULT.withCharset(Charset.forName(charset));
+            return Csv.rows("in", Item.class, escapes ? options.withBackslashEscapes() : options)
                     .format();
         }
 

@@ -25,7 +25,7 @@ final class Coverage {
 
     private static final Pattern CONNECTOR = Pattern.compile(
             "(?m)^(public )?(final class|class|record) [^{]*\\b(extends|implements)\\s[^{(]*"
-                    + "\\b(InputFormat|OutputFormat|LineFormat|RowInput|RowEncoding|Source|IncrementalSource|Sink|JointSink)\\b[^.]");
+                    + "\\b(InputFormat|OutputFormat|TextFormat|RowInput|RowEncoding|Source|IncrementalSource|Sink|JointSink)\\b[^.]");
 
     /** What only Hadoop's own jobs use, and what the planner may put in the place of another format. */
     private static final Set<String> LEFT_OUT = Set.of("HadoopOutput", "StagedSplits", "KeyValueViews");

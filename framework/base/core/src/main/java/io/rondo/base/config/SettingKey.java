@@ -212,7 +212,7 @@ public enum SettingKey {
             "",
             SettingRule.TEXT,
             "Options for CSV inputs, where the program does not set them, such as skip=2"
-                    + " charset=windows-1250 short-rows."),
+                    + " short-rows. Its charset=NAME also applies to JSON and text."),
     INPUT_COMPRESSION(
             "rondo.input-compression",
             "auto",

@@ -160,13 +160,6 @@ final class SplitInput implements TaskInput {
         if (reader.skippedRows() > 0) {
             counters.put("rondo.map-skipped-records", reader.skippedRows());
         }
-        Map<String, Long> guessed = reader.guessedRows();
-        if (!guessed.isEmpty()) {
-            var first = guessed.entrySet().iterator().next();
-            counters.put(CounterNames.ofWindows1252File(first.getKey()), first.getValue());
-            counters.put(
-                    CounterNames.WINDOWS_1252_ROWS, guessed.values().stream().reduce(0L, Long::sum));
-        }
         if (files > 0) {
             counters.put(CounterNames.INPUT_FILES, files);
         }

@@ -9,11 +9,8 @@ import io.rondo.engine.data.batch.Ranges;
 import io.rondo.engine.data.batch.SkippingReader;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.reject.TappedInput;
-import io.rondo.plan.format.GuessingReader;
 import java.io.IOException;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 
 /** Reads slices of files one after the other. */
@@ -23,7 +20,6 @@ final class SlicesReader implements SplitReader {
     private final Iterator<FileSlice> slices;
     private final long length;
     private final Opener files;
-    private final Map<String, Long> guessedRows = new LinkedHashMap<>();
     private Ranges ranges = Ranges.ALL;
     private long skippedRows;
     private long bytesBefore;
@@ -65,9 +61,6 @@ final class SlicesReader implements SplitReader {
         if (reader != null) {
             bytesBefore += slice.length();
             skippedRows += reader instanceof SkippingReader skipping ? skipping.skippedRows() : 0;
-            if (reader instanceof GuessingReader guessing && guessing.guessedRows() > 0) {
-                guessedRows.merge(slice.uri(), guessing.guessedRows(), Long::sum);
-            }
             if (tapped.isPresent()) {
                 tapped.get().end();
             }
@@ -135,11 +128,6 @@ final class SlicesReader implements SplitReader {
     @Override
     public long bytesRead() {
         return bytesBefore + (reader == null ? 0 : Math.max(0, reader.offset() - slice.start()));
-    }
-
-    @Override
-    public Map<String, Long> guessedRows() {
-        return guessedRows;
     }
 
     @Override

@@ -10,7 +10,6 @@ import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;
 import java.io.IOException;
-import java.util.Map;
 
 /** The records of a map task. It opens nothing before the first call of {@link #next}. For one thread. */
 public interface SplitReader extends RecordReader<Object, Object> {
@@ -50,11 +49,6 @@ public interface SplitReader extends RecordReader<Object, Object> {
 
     /** The URI of the current file, or the names of source and split. */
     String input();
-
-    /** As in {@link io.rondo.plan.format.GuessingReader}, by the URIs of the files that have any, in their order. */
-    default Map<String, Long> guessedRows() {
-        return Map.of();
-    }
 
     /** Whether its offsets are bytes of files. */
     default boolean readsFiles() {

@@ -51,8 +51,6 @@ final class CsvBatches implements SliceBatches {
     /** Whether the batch has bytes that are not UTF-8. */
     private boolean recodes;
 
-    private long guessedRows;
-
     CsvBatches(InputFile file, FileSlice slice, RowType<?> type, CsvOptions options) throws IOException {
         source = new CsvSource(file, slice);
         this.slice = slice;
@@ -144,16 +142,15 @@ final class CsvBatches implements SliceBatches {
 
     /** Reports a bad row. Throws {@link BadValue} for a row that shows that the file needs an option. */
     private boolean isRead(int row) throws IOException {
-        if (scanner.hasSeveralLines(row)) {
+        if (recodes && !source.charset().isValid(text.bytes(), scanner.start(row), scanner.end(row))) {
+            throw source.charset().problem();
+        } else if (scanner.hasSeveralLines(row)) {
             requireOneRow(row);
         }
         if (check.isSkipped(row)) {
             return false;
         }
         BadValue problem = check.problem(row, row == 0 && batches == 1 && slice.start() == 0);
-        if (problem == null && recodes) {
-            problem = undecodable(row);
-        }
         if (problem != null) {
             badRows.add(row, problem);
         }
@@ -171,34 +168,6 @@ final class CsvBatches implements SliceBatches {
                     "a field has several lines, and the tasks that share a compressed file cannot tell where"
                             + " such a field ends. Use " + RowParser.MULTILINE));
         }
-    }
-
-    /** Checks the fields that the record has. One that does not fit fails a file that is in another character set. */
-    private BadValue undecodable(int row) {
-        CsvCharset charset = source.charset();
-        boolean guessed = false;
-        BadValue damage = null;
-        for (int field = 0; field < columns.length; field++) {
-            int position = dialect.header().position(field);
-            if (position < 0 || position >= scanner.fields(row)) {
-                continue;
-            }
-            int start = scanner.start(row, position);
-            int end = scanner.end(row, position);
-            if (!charset.isUtf8(text.bytes(), start, end)) {
-                BadValue problem = charset.problem(text.bytes(), start, end);
-                if (problem != null
-                        && (dialect.has(CsvDialect.Habit.OTHER_CHARSET)
-                                || charset.other(text.bytes(), start, end).isPresent())) {
-                    throw problem.in(name(field)); // shorter words of that script would pass as Windows-1252
-                } else if (problem != null && damage == null) {
-                    damage = problem.in(name(field));
-                }
-                guessed = !charset.isKnown();
-            }
-        }
-        guessedRows += guessed && damage == null ? 1 : 0;
-        return damage;
     }
 
     private String name(int field) {
@@ -269,11 +238,6 @@ final class CsvBatches implements SliceBatches {
     @Override
     public long lines() {
         return scanner == null ? 0 : scanner.line(0) - 1;
-    }
-
-    @Override
-    public long guessedRows() {
-        return guessedRows;
     }
 
     @Override

@@ -33,9 +33,7 @@ record CsvDialect(
         /** It has a row of several lines. */
         SEVERAL_LINES,
         /** The last column always has a value, so an empty field after it has not been pushed out of it. */
-        FILLS_LAST_COLUMN,
-        /** Too many rows for damage are neither UTF-8 nor Windows-1252, so those that pass as the latter are not. */
-        OTHER_CHARSET
+        FILLS_LAST_COLUMN
     }
 
     boolean has(Habit habit) {

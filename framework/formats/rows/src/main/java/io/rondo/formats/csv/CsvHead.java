@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 
 /** The first lines of a file, as rows in whichever syntax is tried. They are the same for each slice. */
 final class CsvHead {
@@ -140,26 +139,8 @@ final class CsvHead {
         return lines;
     }
 
-    /** Whether a row fits neither the character set that is known, nor one that is guessed. */
-    boolean isUndecodable(Row row) {
-        return !charset.isUtf8(text.bytes(), row.start(), row.next())
-                && charset.problem(text.bytes(), row.start(), row.next()) != null;
-    }
-
-    /** The character set that the text up to an index seems to be in, if that is neither UTF-8 nor Windows-1252. */
-    Optional<String> otherCharset(int end) {
-        return charset.isKnown()
-                ? Optional.empty()
-                : OtherCharset.ofSample(Arrays.copyOf(text.bytes(), end)).flatMap(OtherCharset::name);
-    }
-
-    /** A sentence on other Latin character sets that the text may be in, unless its set is known. */
-    Optional<String> latinCharsets() {
-        return charset.isKnown() ? Optional.empty() : LatinCharsets.advice(text.bytes(), text.end());
-    }
-
     String charsetName() {
-        return charset.name(text.bytes(), 0, text.end());
+        return charset.ofFile().name();
     }
 
     /** Parses the row that begins with a line. */
@@ -171,6 +152,11 @@ final class CsvHead {
             next = parser.parseWhole(at);
         }
         byte[] bytes = text.bytes();
+        for (int line = at; line < next; line = text.nextLine(line)) {
+            if (!charset.isValid(bytes, line, text.nextLine(line))) {
+                throw charset.problemAt(linesBefore(line) + 1);
+            }
+        }
         var field = new CsvField(syntax);
         boolean oneLine = parser.fault() != null || bytes[at] == syntax.comment();
         List<String> raw = new ArrayList<>();

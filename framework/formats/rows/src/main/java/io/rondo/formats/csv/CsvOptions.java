@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -246,5 +247,9 @@ public record CsvOptions(
         Map<String, String> shown = othersWith(CsvOption.DELIMITER, null);
         return "CsvOptions[delimiter=" + delimiter + ", header=" + header + ", multiline=" + multiline + ", nullText="
                 + nullText + (shown.isEmpty() ? "" : ", others=" + shown) + "]";
+    }
+
+    Optional<Charset> charset() {
+        return gives(CsvOption.CHARSET) ? Optional.of(Charset.forName(text(CsvOption.CHARSET))) : Optional.empty();
     }
 }

@@ -1,6 +1,7 @@
 package io.rondo.formats.csv;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.plan.format.TextCharset;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Reads the setting {@code rondo.csv}: options with spaces between them, such as {@code skip=2 short-rows}. */
 final class CsvSetting {
-    static final String KEY = "rondo.csv";
+    static final String KEY = TextCharset.SETTING;
 
     /** Only a text for null may contain spaces, and then stands in quotes. */
     private static final Pattern OPTION = Pattern.compile("null=(['\"])(.*?)\\1(?=\\s|$)|\\S+");

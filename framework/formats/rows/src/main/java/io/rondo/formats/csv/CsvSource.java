@@ -7,12 +7,12 @@ import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.DecompressedSlice;
 import io.rondo.plan.compress.Decompression;
 import io.rondo.plan.compress.UnreadableInput;
+import io.rondo.plan.format.RecodedText;
+import io.rondo.plan.format.TextCharset;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
@@ -52,20 +52,20 @@ final class CsvSource implements Closeable {
         if (compression.isPresent()) {
             requireText(first);
         }
-        Charset given = options.gives(CsvOption.CHARSET) ? Charset.forName(options.text(CsvOption.CHARSET)) : null;
-        Charset known = given != null ? given : CsvCharset.shownBy(first);
-        recoded = known != null && !CsvCharset.extendsAscii(known);
-        charset = new CsvCharset(known, recoded, first);
+        // A NUL is text if it is the delimiter.
+        charset = new CsvCharset(
+                slice.uri(),
+                options.delimiter() == 0
+                        ? TextCharset.of(slice.uri(), options.charset(), first)
+                        : TextCharset.ofRows(slice.uri(), options.charset(), first));
+        recoded = !charset.ofFile().equals(charset.ofText());
         if (recoded) {
-            in = new BufferedInputStream(new RecodedText(in, known));
+            in = new BufferedInputStream(new RecodedText(slice.uri(), in::read, charset.ofFile()));
             first = peek(in);
         }
         returnsEndLines = ReturnsAsFeeds.areNeeded(first, options);
         in = returnsEndLines ? new ReturnsAsFeeds(in) : in;
-        text = new CsvText(
-                RewrittenText.of(in, options, recoded || known == null ? StandardCharsets.UTF_8 : known),
-                0,
-                Math.max(1024, first.length + 1));
+        text = new CsvText(RewrittenText.of(in, options, charset.ofText()), 0, Math.max(1024, first.length + 1));
         return text;
     }
 

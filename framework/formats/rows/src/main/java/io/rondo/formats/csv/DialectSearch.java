@@ -254,14 +254,6 @@ final class DialectSearch {
         return numbers;
     }
 
-    private boolean hasOtherCharset() {
-        int undecodable = 0;
-        for (Row row : rows) {
-            undecodable += head.isUndecodable(row) ? 1 : 0;
-        }
-        return !options.gives(CsvOption.CHARSET) && undecodable > 2 && 10 * undecodable > rows.size();
-    }
-
     private Set<Habit> habits() {
         Set<Habit> habits = EnumSet.noneOf(Habit.class);
         if (table.names() != null
@@ -277,9 +269,6 @@ final class DialectSearch {
         }
         if (hasSeveralLines(rows)) {
             habits.add(Habit.SEVERAL_LINES);
-        }
-        if (hasOtherCharset()) {
-            habits.add(Habit.OTHER_CHARSET);
         }
         boolean fillsLast = !rows.isEmpty();
         for (Row row : withNames()) {

@@ -47,20 +47,9 @@ final class FixedWidths extends RewrittenText {
             pending--;
         } else if (!endsLine) {
             taken++;
-            pending = utf8 ? continuationsOf(next) : 0;
+            pending = !utf8 || next < 0xC2 ? 0 : next < 0xE0 ? 1 : next < 0xF0 ? 2 : 3;
         }
         pass(next < 0 ? 0 : 1);
         return next;
-    }
-
-    /** None unless they are all there, since the text may be in Windows-1252. */
-    private int continuationsOf(int first) throws IOException {
-        int count = first < 0xC2 ? 0 : first < 0xE0 ? 1 : first < 0xF0 ? 2 : 3;
-        for (int i = 1; i <= count; i++) {
-            if ((peek(i) & 0xC0) != 0x80) {
-                return 0;
-            }
-        }
-        return count;
     }
 }

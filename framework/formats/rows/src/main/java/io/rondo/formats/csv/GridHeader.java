@@ -92,7 +92,7 @@ public final class GridHeader {
         };
         var head = new CsvHead(
                 new CsvText(new SequenceInputStream(lines), 0, CsvText.SAMPLE_BYTES),
-                new CsvCharset(StandardCharsets.UTF_8, false, new byte[0]));
+                new CsvCharset("", StandardCharsets.UTF_8));
         for (int row = 1; !rows.isEmpty() && row < rows.firstKey(); row++) {
             head.skipLine();
         }

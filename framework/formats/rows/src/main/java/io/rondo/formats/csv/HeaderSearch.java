@@ -325,14 +325,6 @@ final class HeaderSearch {
                             "CsvOptions has withoutHeader(), withDelimiter(), withSkippedLines() and withCharset(), and "
                                     + options,
                             options));
-        } else if (String.join("", closest.values()).chars().anyMatch(each -> each > 127)
-                && !head.charsetName().equals("UTF-8")) {
-            return longer(
-                    problem,
-                    "The names were read as " + head.charsetName() + "; for another character set, use ",
-                    CsvOption.advice(
-                            "withCharset()",
-                            "charset=" + head.otherCharset(closest.next()).orElse("NAME")));
         }
         return problem;
     }

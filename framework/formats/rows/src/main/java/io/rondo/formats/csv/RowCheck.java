@@ -151,10 +151,7 @@ final class RowCheck {
             return footer.map(advice -> advice.on(shortRow)).orElse(shortRow);
         }
         String line = charset.decode(bytes, start, end);
-        BadValue foreign = charset.isUtf8(bytes, start, end) ? null : charset.problem(bytes, start, end);
-        if (foreign != null) { // a character of two bytes may end with the delimiter
-            return Advice.pass(foreign, new BadValue(problem + "; " + foreign.getMessage()));
-        } else if (line.contains("\r")) {
+        if (line.contains("\r")) {
             return new BadValue(
                     problem + ". It holds a CR alone, which ends a line only in a file whose first line ends so");
         } else if (line.contains("\\") && !syntax.escapes()) {

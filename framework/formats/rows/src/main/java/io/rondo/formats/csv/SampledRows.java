@@ -3,7 +3,6 @@ package io.rondo.formats.csv;
 import io.rondo.formats.csv.CsvHead.Row;
 import io.rondo.formats.file.Note;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,10 +13,6 @@ import java.util.stream.IntStream;
 final class SampledRows {
     /** Those that are found without an option, the longest first. */
     private static final List<String> LONG_DELIMITERS = List.of("|~|", "~|~", "|||", "::", "||", "~~", "^^");
-
-    private static final String NAME_CHARSET =
-            "Name it with -D rondo.csv=charset=NAME, such as windows-1250 for Central"
-                    + " Europe, windows-1251 for Cyrillic, windows-1254 for Turkish, GB18030, Big5, Shift_JIS or EUC-KR";
 
     private static final int LINES_FOR_DELIMITER = 100;
 
@@ -92,14 +87,6 @@ final class SampledRows {
     /** @param complete whether these are all rows of the file */
     Optional<Remedy> remedy(boolean complete) throws IOException {
         CsvOptions options = dialect.options();
-        Optional<String> charset = head.otherCharset(
-                all.isEmpty() ? table.firstRow() : all.get(all.size() - 1).next());
-        if (charset.isPresent()) {
-            return Optional.of(new Remedy(
-                    options.withCharset(Charset.forName(charset.get())),
-                    Note.warning("the text is not UTF-8, and seems to be " + charset.get()
-                            + ". If letters look wrong, it is in another character set. " + NAME_CHARSET)));
-        }
         Optional<String> delimiter = options.gives(CsvOption.DELIMITER) ? Optional.empty() : longDelimiter();
         if (delimiter.isPresent()) {
             return Optional.of(
@@ -218,17 +205,6 @@ final class SampledRows {
                 .forEach(row ->
                         notes.accept(Note.warning("repeats of the header, such as " + lineOf(row) + ", are left out")));
         bad.stream().limit(1).forEach(row -> notes.accept(Note.notice(lineOf(row) + " " + problemOf(row))));
-        Optional<Row> undecodable = all.stream().filter(head::isUndecodable).findFirst();
-        if (undecodable.isPresent()) {
-            notes.accept(Note.notice(
-                    lineOf(undecodable.get()) + " is damaged or in another character set, so a job cannot read it. "
-                            + head.latinCharsets().orElse(NAME_CHARSET)));
-        } else if (!dialect.options().gives(CsvOption.CHARSET)
-                && head.charsetName().equals("Windows-1252")) {
-            notes.accept(Note.warning(
-                    "the text is not UTF-8, and is read as Windows-1252. If letters look wrong, it is in another character set. "
-                            + head.latinCharsets().orElse(NAME_CHARSET)));
-        }
     }
 
     private String problemOf(Row row) {

@@ -13,7 +13,6 @@ import io.rondo.engine.recorded.reject.RejectingReader;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
-import io.rondo.plan.format.GuessingReader;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.Set;
@@ -25,8 +24,7 @@ import java.util.Set;
  * <p>Each batch is checked whole before it is offered, so that its bad rows do not depend on what the steps ask for. A
  * column that cannot make a row bad is decoded only when it is asked for.
  */
-final class BatchedRows<R>
-        implements RecordReader<Long, R>, BatchReader, RejectingReader, GuessingReader, SkippingReader {
+final class BatchedRows<R> implements RecordReader<Long, R>, BatchReader, RejectingReader, SkippingReader {
     private final RowInput<R> input;
     private final String format;
     private final RowType<R> type;
@@ -373,11 +371,6 @@ final class BatchedRows<R>
     @Override
     public long rows() {
         return rowsRead;
-    }
-
-    @Override
-    public long guessedRows() {
-        return batches == null ? 0 : batches.guessedRows();
     }
 
     @Override

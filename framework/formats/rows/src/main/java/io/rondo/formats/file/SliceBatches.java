@@ -28,11 +28,6 @@ public interface SliceBatches extends Closeable {
      */
     boolean mayBeBad(int field);
 
-    /** As in {@link io.rondo.plan.format.GuessingReader}. */
-    default long guessedRows() {
-        return 0;
-    }
-
     /** As in {@link io.rondo.engine.data.batch.SkippingReader}. Called at most once, before any other method. */
     default void skipOutside(Ranges ranges) {}
 

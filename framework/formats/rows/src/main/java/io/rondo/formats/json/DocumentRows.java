@@ -6,8 +6,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonEOFException;
-import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.InputFile;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.row.BadValue;
 import java.io.IOException;
@@ -57,29 +55,23 @@ final class DocumentRows extends JsonRows {
     /** What is thrown after the rows before it. */
     private IOException broken;
 
-    DocumentRows(
-            InputFile file,
-            FileSlice slice,
-            List<String> members,
-            RowShape shape,
-            List<String> columns,
-            JsonFactory parsers)
+    DocumentRows(JsonFile file, List<String> members, RowShape shape, List<String> columns, JsonFactory parsers)
             throws IOException {
         this.members = members;
         this.shape = shape;
         this.columns = columns;
         this.parsers = parsers;
         depth = members.size() + (shape == RowShape.MEMBERS ? 1 : 0);
-        arraysAreRows = shape == RowShape.ARRAYS && members.isEmpty() && !beginsWithList(file, slice, parsers);
-        text = new JsonText(file, slice);
+        arraysAreRows = shape == RowShape.ARRAYS && members.isEmpty() && !beginsWithList(file, parsers);
+        text = new JsonText(file);
         recorded = new RecordedText(text);
         parser = parsers.createParser(recorded);
         foundPath = members.isEmpty();
     }
 
     /** Whether the file begins with an array that is empty or has an array first. */
-    private static boolean beginsWithList(InputFile file, FileSlice slice, JsonFactory parsers) throws IOException {
-        try (JsonParser first = parsers.createParser(new RecordedText(new JsonText(file, slice)))) {
+    private static boolean beginsWithList(JsonFile file, JsonFactory parsers) throws IOException {
+        try (JsonParser first = parsers.createParser(new RecordedText(new JsonText(file)))) {
             return first.nextToken() == JsonToken.START_ARRAY
                     && (first.nextToken() == JsonToken.START_ARRAY || first.currentToken() == JsonToken.END_ARRAY);
         } catch (JsonProcessingException e) {

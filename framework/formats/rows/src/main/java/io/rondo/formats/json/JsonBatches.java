@@ -1,8 +1,6 @@
 package io.rondo.formats.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.InputFile;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.file.BadRows;
 import io.rondo.formats.file.SliceBatches;
@@ -30,30 +28,29 @@ final class JsonBatches implements SliceBatches {
     private BadRows badRows;
 
     /** @param members the path to the rows; empty if they are at the top */
-    JsonBatches(InputFile file, FileSlice slice, RowType<?> type, List<String> members, RowShape shape)
-            throws IOException {
+    JsonBatches(JsonFile file, RowType<?> type, List<String> members, RowShape shape) throws IOException {
         this.type = type;
-        fromStart = slice.start() == 0;
+        fromStart = file.slice().start() == 0;
         List<String> columns = IntStream.range(0, type.fields().size())
                 .filter(field -> !type.hasDefault(field))
                 .mapToObj(field -> type.fields().get(field).name())
                 .toList();
-        JsonHead head = members.isEmpty() && shape == RowShape.OBJECTS ? new JsonHead(file, slice, parsers) : null;
+        JsonHead head = members.isEmpty() && shape == RowShape.OBJECTS ? new JsonHead(file, parsers) : null;
         boolean hasLines = head != null && head.hasLines();
         boolean onlyKey = shape == RowShape.MEMBERS && columns.equals(List.of(RowShape.KEY));
         if (fromStart && shape != RowShape.ARRAYS && !onlyKey) {
             MemberSearch search = new MemberSearch(type, members);
             if (head == null || !search.matchesIn(head)) {
                 try (JsonRows all = hasLines
-                        ? new LineRows(file, JsonText.whole(slice), parsers)
-                        : new DocumentRows(file, slice, members, shape, columns, parsers).withoutTexts()) {
+                        ? new LineRows(file.whole(), parsers)
+                        : new DocumentRows(file, members, shape, columns, parsers).withoutTexts()) {
                     search.requireMatchIn(all);
                 }
             }
         }
         source = hasLines
-                ? new LineRows(file, slice, parsers)
-                : fromStart ? new DocumentRows(file, slice, members, shape, columns, parsers) : null;
+                ? new LineRows(file, parsers)
+                : fromStart ? new DocumentRows(file, members, shape, columns, parsers) : null;
     }
 
     @Override

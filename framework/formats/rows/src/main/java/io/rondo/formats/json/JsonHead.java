@@ -4,8 +4,6 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.InputFile;
 import io.rondo.plan.bytes.ByteScan;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,11 +30,13 @@ final class JsonHead {
     private int length;
     private boolean wholeFile;
 
-    JsonHead(InputFile file, FileSlice slice, JsonFactory parsers) throws IOException {
+    JsonHead(JsonFile file, JsonFactory parsers) throws IOException {
         this.parsers = parsers;
-        try (JsonText text = new JsonText(file, slice)) {
+        try (JsonText text = new JsonText(file)) {
             converted = text.isConverted();
-            bytes = new byte[(int) Math.min(USUAL_BYTES, Math.max(OPENING_BYTES, slice.fileLength() + 1))];
+            bytes = new byte
+                    [(int) Math.min(
+                            USUAL_BYTES, Math.max(OPENING_BYTES, file.slice().fileLength() + 1))];
             length = text.read(bytes, 0, bytes.length);
             while (length == bytes.length && length < MAX_BYTES && (length < USUAL_BYTES || !hasLineFeed())) {
                 bytes = Arrays.copyOf(bytes, Math.min(MAX_BYTES, Math.max(USUAL_BYTES, 2 * length)));

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.InputFile;
 import io.rondo.formats.row.BadValue;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,22 +37,21 @@ public record JsonSample(
     }
 
     /** Leaves bad rows out. Throws {@link BadValue} if there are only such rows. */
-    public static JsonSample of(InputFile file, FileSlice slice, int maxRows) throws IOException {
+    public static JsonSample of(JsonFile file, int maxRows) throws IOException {
         JsonFactory parsers = JsonText.parsers();
         RowShape rowShape;
-        try (JsonParser parser = parsers.createParser(new RecordedText(new JsonText(file, slice)))) {
+        try (JsonParser parser = parsers.createParser(new RecordedText(new JsonText(file)))) {
             rowShape = rowShape(parser);
         }
         List<String> members;
         boolean array;
-        try (JsonParser parser = parsers.createParser(new RecordedText(new JsonText(file, slice)))) {
+        try (JsonParser parser = parsers.createParser(new RecordedText(new JsonText(file)))) {
             array = begins(parser, JsonToken.START_ARRAY);
             members = rowShape == RowShape.OBJECTS && parser.currentToken() == JsonToken.START_OBJECT
                     ? envelope(parser)
                     : List.of();
         }
-        boolean lines =
-                rowShape == RowShape.OBJECTS && members.isEmpty() && new JsonHead(file, slice, parsers).hasLines();
+        boolean lines = rowShape == RowShape.OBJECTS && members.isEmpty() && new JsonHead(file, parsers).hasLines();
         String shape =
                 switch (rowShape) {
                     case MEMBERS -> "an object with a row for each member";
@@ -65,8 +62,8 @@ public record JsonSample(
                                 : lines ? "one object a line" : array ? "an array" : "objects one after the other";
                 };
         try (JsonRows source = lines
-                ? new LineRows(file, JsonText.whole(slice), parsers)
-                : new DocumentRows(file, slice, members, rowShape, List.of(), parsers)) {
+                ? new LineRows(file.whole(), parsers)
+                : new DocumentRows(file, members, rowShape, List.of(), parsers)) {
             List<BadValue> problems = new ArrayList<>();
             List<Map<String, Object>> rows = firstRows(source, maxRows, problems);
             return new JsonSample(shape, rowShape, members, rows, problems.size());

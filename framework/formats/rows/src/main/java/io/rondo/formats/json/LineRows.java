@@ -8,8 +8,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.rondo.api.codec.ByteView;
-import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.InputFile;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.text.TextColumn;
@@ -40,6 +38,7 @@ final class LineRows extends JsonRows {
     private static final String ONE_A_LINE = "In a file of JSON lines, each line must be one whole object";
 
     private final JsonFactory parsers;
+    private final JsonFile file;
     private final LineRuns runs;
 
     /** By row: where its text lies in {@link #bytes}. */
@@ -72,10 +71,11 @@ final class LineRows extends JsonRows {
 
     private int misses;
 
-    LineRows(InputFile file, FileSlice slice, JsonFactory parsers) throws IOException {
+    LineRows(JsonFile file, JsonFactory parsers) throws IOException {
         this.parsers = parsers;
-        runs = new LineRuns(file, slice);
-        position = slice.start();
+        this.file = file;
+        runs = new LineRuns(file.file(), file.slice());
+        position = file.slice().start();
     }
 
     void tryFirst(Shortcut quick) {
@@ -99,11 +99,25 @@ final class LineRows extends JsonRows {
         nextLine = run.offset;
         runEnd = run.offset + run.length;
         position = runs.key() - nextLine;
+        if (!runs.isUtf8(run)) {
+            failAtInvalidLine();
+        }
         paddedEnd = Math.min(runEnd, bytes.length - TextColumn.PADDING);
         while (paddedEnd > nextLine && bytes[paddedEnd - 1] != '\n') {
             paddedEnd--;
         }
         return true;
+    }
+
+    /** Only a reader from the file's start knows the number of that line. */
+    private void failAtInvalidLine() throws IOException {
+        try (JsonText text = new JsonText(file)) {
+            byte[] block = new byte[1 << 16];
+            while (text.read(block, 0, block.length) > 0) {
+                // The text fails at its first invalid byte.
+            }
+        }
+        throw new IOException(file.slice().uri() + " has changed while it was read");
     }
 
     private void locate(int row, int start, long line) {

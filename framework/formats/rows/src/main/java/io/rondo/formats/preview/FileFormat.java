@@ -4,13 +4,16 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.csv.CsvPreview;
 import io.rondo.formats.file.FileStreams;
+import io.rondo.formats.json.JsonFile;
 import io.rondo.formats.json.JsonSample;
 import io.rondo.formats.row.BadValue;
 import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.DecompressedSlice;
 import io.rondo.plan.compress.Decompression;
 import io.rondo.plan.compress.UnreadableInput;
+import io.rondo.plan.format.TextCharset;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -59,8 +62,7 @@ public enum FileFormat {
         return this != CSV && this != JSON && this != TEXT;
     }
 
-    /** @param csvOptions the value of the setting {@code rondo.csv} */
-    static FileFormat of(InputFile file, FileSlice slice, String csvOptions) throws Exception {
+    static FileFormat of(InputFile file, FileSlice slice, Preview.Request request) throws Exception {
         String magic = new String(FileStreams.bytes(file, 0, 5), StandardCharsets.ISO_8859_1);
         String name = name(slice).toLowerCase(Locale.ROOT);
         if (magic.startsWith("Obj\1") || name.endsWith(".avro")) {
@@ -75,20 +77,25 @@ public enum FileFormat {
             return EXCEL;
         }
         String head = head(file, slice);
-        if (csvOptions.isEmpty() && isBinary(head)) {
+        Optional<Charset> known = TextCharset.named(request.settings())
+                .or(() -> TextCharset.marked(head.getBytes(StandardCharsets.ISO_8859_1)));
+        // Any bytes do to tell the format, whose reader then refuses those that are invalid.
+        Charset charset = known.orElse(StandardCharsets.ISO_8859_1);
+        if (known.isEmpty() && !request.namesDialect() && isBinary(head)) {
             throw new UnreadableInput(
                     "The file " + slice.uri() + " is binary, in a format that cannot be read here. Convert it"
-                            + " to CSV, JSON, Avro or Parquet. If it is text after all, name its format with --format.");
+                            + " to CSV, JSON, Avro or Parquet. " + TextCharset.IF_UTF_16
+                            + ". For other text, name its format with --format.");
         } else if (name.matches(".*\\.(json|jsonl|ndjson|geojson)(\\.\\w+)?")) {
             return JSON;
-        } else if (name.matches(".*\\.(csv|tsv|psv)(\\.\\w+)?") || !csvOptions.isEmpty()) {
+        } else if (name.matches(".*\\.(csv|tsv|psv)(\\.\\w+)?") || request.namesDialect()) {
             return CSV;
-        } else if (isJson(file, slice, head)) {
+        } else if (isJson(new JsonFile(file, slice, Optional.of(charset)), head)) {
             return JSON;
         } else if (isTextOutput(slice)) {
-            return hasEvenTabs(LineColumn.firstLines(file, slice, TRIED_ROWS)) ? CSV : TEXT;
+            return hasEvenTabs(LineColumn.firstLines(file, slice, request, TRIED_ROWS)) ? CSV : TEXT;
         }
-        return !hasCommaInTime(head) && isCsv(file, slice, name.matches(".*\\.log(\\..*)?")) ? CSV : TEXT;
+        return !hasCommaInTime(head) && isCsv(file, slice, charset, name.matches(".*\\.log(\\..*)?")) ? CSV : TEXT;
     }
 
     private static String tail(InputFile file, int bytes) throws IOException {
@@ -121,13 +128,12 @@ public enum FileFormat {
         }
     }
 
-    /** UTF-16 and UTF-32 have zeros too, but a byte order mark, or a character of ASCII at even distances. Hive's delimiters are below 4. */
+    /** Hive's delimiters are below 4. */
     private static boolean isBinary(String head) {
-        boolean wide = head.matches("(?s)(\\xff\\xfe|\\xfe\\xff|\\x00\\x00\\xfe\\xff|\\x00?([\\t -~]\\x00){4}).*");
         long controls = head.chars()
                 .filter(each -> each == 0 || (each > 3 && each < 8) || (each > 13 && each < 26))
                 .count();
-        return !wide && controls > 2 && 20 * controls > head.length();
+        return controls > 2 && 20 * controls > head.length();
     }
 
     /** Log4j and Python's logging write a comma before the milliseconds. */
@@ -137,19 +143,20 @@ public enum FileFormat {
                 .anyMatch(line -> line.matches("[^,]{0,40}\\d\\d:\\d\\d:\\d\\d,\\d{3}[\\s\\]|:].*"));
     }
 
-    private static boolean isJson(InputFile file, FileSlice slice, String head) throws IOException {
+    private static boolean isJson(JsonFile file, String head) throws IOException {
         try { // white space, the bytes of a byte order mark and the zeros of UTF-16 may come first
             return head.matches("(?s)[\\s\\x00\\xbb\\xbf\\xef\\xfe\\xff]*+[{\\[].*")
-                    && !JsonSample.of(file, slice, 1).rows().isEmpty();
+                    && !JsonSample.of(file, 1).rows().isEmpty();
         } catch (UnreadableInput | BadValue notJson) {
             return false;
         }
     }
 
     /** @param namedAsLog whether only a table with a header and without a bad row counts */
-    private static boolean isCsv(InputFile file, FileSlice slice, boolean namedAsLog) throws IOException {
+    private static boolean isCsv(InputFile file, FileSlice slice, Charset charset, boolean namedAsLog)
+            throws IOException {
         try {
-            CsvPreview sample = CsvPreview.of(file, slice, "", TRIED_ROWS);
+            CsvPreview sample = CsvPreview.of(file, slice, "charset=" + charset, TRIED_ROWS);
             return sample.names().size() > 1
                     && sample.rows().size() > GOOD_PER_BAD * sample.badRows()
                     && (!namedAsLog || (sample.header() && sample.badRows() == 0));

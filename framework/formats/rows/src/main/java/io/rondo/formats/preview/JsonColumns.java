@@ -5,9 +5,11 @@ import io.rondo.api.io.InputFile;
 import io.rondo.formats.Json;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.file.Note;
+import io.rondo.formats.json.JsonFile;
 import io.rondo.formats.json.JsonSample;
 import io.rondo.formats.json.RowShape;
 import io.rondo.formats.shape.Shape;
+import io.rondo.plan.format.TextCharset;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,7 +38,7 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
 
     @Override
     List<Map<String, Object>> read(InputFile file, FileSlice slice, int maxRows) throws IOException {
-        current = JsonSample.of(file, slice, maxRows);
+        current = JsonSample.of(new JsonFile(file, slice, TextCharset.named(request.settings())), maxRows);
         first = first == null ? current : first;
         return current.rows();
     }

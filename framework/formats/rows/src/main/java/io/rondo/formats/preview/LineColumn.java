@@ -21,19 +21,21 @@ final class LineColumn extends Sample {
 
     private static final int LINES_FOR_WIDTHS = 100;
 
-    private final int rowsToShow;
+    private final Preview.Request request;
 
     /** The first ones of the first file; null until it is added. */
     private List<String> head;
 
-    LineColumn(int rowsToShow) {
-        super(rowsToShow);
-        this.rowsToShow = rowsToShow;
+    LineColumn(Preview.Request request) {
+        super(request.rowsToShow());
+        this.request = request;
     }
 
-    static List<String> firstLines(InputFile file, FileSlice slice, int count) throws Exception {
+    static List<String> firstLines(InputFile file, FileSlice slice, Preview.Request request, int count)
+            throws Exception {
         List<String> lines = new ArrayList<>();
-        try (RecordReader<Long, String> reader = new TextLines().open(file, slice)) {
+        try (RecordReader<Long, String> reader =
+                new TextLines().configured(request.settings()).open(file, slice)) {
             while (lines.size() < count && reader.next()) {
                 lines.add(reader.value());
             }
@@ -43,8 +45,8 @@ final class LineColumn extends Sample {
 
     @Override
     void add(InputFile file, FileSlice slice) throws Exception {
-        head = head == null ? firstLines(file, slice, LINES_FOR_WIDTHS) : head;
-        firstLines(file, slice, rowsToShow - shown.size())
+        head = head == null ? firstLines(file, slice, request, LINES_FOR_WIDTHS) : head;
+        firstLines(file, slice, request, request.rowsToShow() - shown.size())
                 .forEach(line -> shown.add(new HashMap<>(Map.of(NAME, line))));
     }
 

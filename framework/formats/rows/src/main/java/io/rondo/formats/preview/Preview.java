@@ -11,6 +11,7 @@ import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.shape.Shape;
 import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.Decompression;
+import io.rondo.plan.format.TextCharset;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -94,6 +95,15 @@ public record Preview(
                 String sheet) {
             this(path, format, csvOptions, rowsToShow, rowsToGuess, sheet, false);
         }
+
+        Map<String, String> settings() {
+            return Map.of(TextCharset.SETTING, csvOptions);
+        }
+
+        /** Whether an option says that the files are CSV, as that of the character set does not. */
+        boolean namesDialect() {
+            return !TextCharset.OPTION.matcher(csvOptions).replaceAll("").isBlank();
+        }
     }
 
     /**
@@ -105,7 +115,7 @@ public record Preview(
         FileSlice first = files.get(0);
         FileFormat format = request.format().isPresent()
                 ? request.format().get()
-                : reading(first, opener, "text", file -> FileFormat.of(file, first, request.csvOptions()));
+                : reading(first, opener, "text", file -> FileFormat.of(file, first, request));
         boolean compressedWithin = format.isBinary();
         Optional<Decompression> compression = compressedWithin
                 ? Optional.empty()
@@ -159,14 +169,13 @@ public record Preview(
     }
 
     private static Sample sample(FileFormat format, FileSlice first, Request request) {
-        boolean textTable =
-                request.csvOptions().isEmpty() && request.format().isEmpty() && FileFormat.isTextOutput(first);
+        boolean textTable = !request.namesDialect() && request.format().isEmpty() && FileFormat.isTextOutput(first);
         return switch (format) {
-            case CSV -> new CsvColumns(request, textTable ? FileFormat.TEXT_TABLE : request.csvOptions());
+            case CSV -> new CsvColumns(request, (textTable ? FileFormat.TEXT_TABLE + " " : "") + request.csvOptions());
             case JSON -> new JsonColumns(request);
             case EXCEL -> new SheetColumns(request);
             case AVRO, PARQUET, ORC -> new StoredColumns(format, request.rowsToShow());
-            case TEXT -> new LineColumn(request.rowsToShow());
+            case TEXT -> new LineColumn(request);
         };
     }
 

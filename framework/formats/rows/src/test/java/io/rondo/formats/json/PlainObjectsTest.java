@@ -11,6 +11,7 @@ import io.rondo.formats.MemoryFile;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.Column;
 import io.rondo.formats.row.RowType;
+import io.rondo.plan.bytes.Utf8;
 import io.rondo.plan.format.RecordLimit;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -168,7 +169,11 @@ class PlainObjectsTest {
     }
 
     private void assertSameAsParser(List<String> lines, BitSet selected) throws IOException {
-        var file = new MemoryFile("a.json", String.join("\n", lines).getBytes(ISO_8859_1));
+        // Invalid bytes fail a file before any line of it is parsed.
+        List<String> valid = lines.stream()
+                .filter(line -> Utf8.isValid(line.getBytes(ISO_8859_1), 0, line.length()))
+                .toList();
+        var file = new MemoryFile("a.json", String.join("\n", valid).getBytes(ISO_8859_1));
         List<String> expected = read(file, selected, false);
         List<String> actual = read(file, selected, true);
         for (int i = 0; i < expected.size(); i++) {
@@ -182,7 +187,7 @@ class PlainObjectsTest {
         var plain = new PlainObjects(objects, new LineTokens(parsers.streamReadConstraints()));
         var slice = new FileSlice("file:/a.json", "", 0, file.length(), file.length(), List.of());
         List<String> outcomes = new ArrayList<>();
-        try (var rows = new LineRows(file, slice, parsers)) {
+        try (var rows = new LineRows(new JsonFile(file, slice, Optional.empty()), parsers)) {
             rows.tryFirst((bytes, start, row) -> {
                 int end = quickly ? plain.read(bytes, start, row) : -1;
                 taken += end < 0 ? 0 : 1;

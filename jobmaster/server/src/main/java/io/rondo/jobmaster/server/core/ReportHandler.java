@@ -4,7 +4,6 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.recorded.CountedWarnings;
-import io.rondo.engine.recorded.CounterNames;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
@@ -28,10 +27,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * Turns a worker's reports into records. Reports may come late and more than once; results that are settled do not
@@ -40,8 +37,6 @@ import java.util.TreeMap;
 final class ReportHandler {
     /** A reduce reports a failed fetch only after several tries. */
     private static final int FETCH_FAILURES = 2;
-
-    private static final int NAMED_FILES = 3;
 
     private final JobMasterState state;
     private final Workers workers;
@@ -96,7 +91,12 @@ final class ReportHandler {
             } else if (job.counters().tooManyWith(done.counters())) {
                 refuseCounters(job, id);
             } else {
-                records.add(new MapFinished(id, done.digest(), kept(job, done.counters()), now, done.manifest()));
+                records.add(new MapFinished(
+                        id,
+                        done.digest(),
+                        CountedWarnings.kept(done.counters(), job.counters()),
+                        now,
+                        done.manifest()));
                 cancelOthers(task, id);
             }
         } else if (report instanceof Report.Prepared prepared) {
@@ -105,7 +105,8 @@ final class ReportHandler {
             } else if (job.counters().tooManyWith(prepared.counters())) {
                 refuseCounters(job, id);
             } else {
-                records.add(new AttemptPrepared(id, prepared.manifest(), kept(job, prepared.counters()), now));
+                records.add(new AttemptPrepared(
+                        id, prepared.manifest(), CountedWarnings.kept(prepared.counters(), job.counters()), now));
                 cancelOthers(task, id);
             }
         } else if (report instanceof Report.Planned planned) {
@@ -131,23 +132,6 @@ final class ReportHandler {
         AttemptId id = planned.attempt();
         records.add(new JobRecord.Planned(id, planned.choice(), now));
         cancelOthers(task, id);
-    }
-
-    /** A counter that names a file or holds a warning is an example, of which a job needs few. Each task may have another. */
-    private static Map<String, Long> kept(Job job, Map<String, Long> reported) {
-        Map<String, Long> counters = CountedWarnings.kept(reported, job.counters());
-        if (namedFiles(counters) == 0 || namedFiles(job.counters()) < NAMED_FILES) {
-            return counters;
-        }
-        Map<String, Long> kept = new TreeMap<>(counters);
-        kept.keySet()
-                .removeIf(
-                        name -> CounterNames.isExample(name) && !job.counters().containsKey(name));
-        return kept;
-    }
-
-    private static long namedFiles(Map<String, Long> counters) {
-        return counters.keySet().stream().filter(CounterNames::isExample).count();
     }
 
     /** The job's own code can send any report. {@link CommandRules} has checked that it fits the kind of the stage. */

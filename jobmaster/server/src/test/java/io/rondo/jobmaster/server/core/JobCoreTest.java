@@ -19,7 +19,6 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.wire.Wire;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.engine.recorded.CountedWarnings;
-import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.FailureText;
 import io.rondo.jobmaster.client.profile.Diagnosis;
@@ -428,23 +427,6 @@ class JobCoreTest {
         }
         List<String> warnings = CountedWarnings.of(driver.status(job).counters());
         assertEquals(31, warnings.size(), "30 texts, and that there are more: " + warnings);
-    }
-
-    @Test
-    void aJobKeepsFewOfTheCountersThatNameFiles() {
-        String job = driver.submit(6, 1, "rondo:/out");
-        driver.join("w");
-        while (driver.status(job).maps().done() < 6) {
-            for (AttemptId map : driver.poll("w").stream()
-                    .filter(id -> id.kind() == StageKind.MAP)
-                    .toList()) {
-                String name = CounterNames.ofWindows1252File("file:/" + "é".repeat(200) + map.task());
-                driver.report("w", new Report.MapDone(map, 1, Map.of(name, 1L, CounterNames.WINDOWS_1252_ROWS, 1L)));
-            }
-        }
-        Map<String, Long> counters = driver.status(job).counters();
-        assertEquals(6, counters.get(CounterNames.WINDOWS_1252_ROWS));
-        assertEquals(4, counters.size(), counters.toString());
     }
 
     @Test
