@@ -457,8 +457,8 @@ public interface Dataset<K, V> extends Shuffled<K, V>, RowWriting<K, V> {
      *
      * <p>A task buffers its records, up to 8 MiB in memory and the rest on disk, and then writes one file at a time.
      *
-     * @param value gives text, a number, a boolean, an enum, a UUID or a value of {@code java.time}. Null and the empty
-     *     string become {@code __HIVE_DEFAULT_PARTITION__}, which is read as null.
+     * @param value gives text, a number, a boolean, an enum, a UUID or a value of {@code java.time}. Null becomes
+     *     {@code __HIVE_DEFAULT_PARTITION__}. An empty string would be read back as null, and fails the job.
      * @return this dataset
      */
     Dataset<K, V> write(Output<? super K, ? super V> sink, String column, Function1<? super V, ?> value);

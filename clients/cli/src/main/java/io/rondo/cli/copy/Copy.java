@@ -72,7 +72,7 @@ public final class Copy implements Program {
                 repair(read, transfer, number);
                 return;
             }
-            Rows rows = counted(read, plan.counter(COPIED, number));
+            Rows rows = CutTimes.of(counted(read, plan.counter(COPIED, number)), given, transfer.table());
             // Which columns the target lacks must not show in the job, since its own commit changes that.
             if (transfer.action().appends()) {
                 rows = rows.withOptionalColumns(plan);
@@ -107,7 +107,7 @@ public final class Copy implements Program {
             Counter copied = plan.counter(COPIED, number);
             Counter deleted = plan.counter(DELETED, number);
             upsert(
-                    changes.filter(row -> {
+                    CutTimes.of(changes, given, transfer.table()).filter(row -> {
                         (row.get(MARK, Boolean.class) ? deleted : copied).add(1);
                         return true;
                     }),

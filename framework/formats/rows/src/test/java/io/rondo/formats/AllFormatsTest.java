@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
 import io.rondo.api.Output;
+import io.rondo.engine.planned.io.ColumnCheck;
 import io.rondo.formats.file.RowOutput;
 import io.rondo.formats.parquet.ParquetEncoding;
 import io.rondo.formats.row.Column;
@@ -372,5 +373,24 @@ class AllFormatsTest {
         assertEquals(
                 List.of(new Dated(2024, null), new Dated(2024, "a")),
                 new MemoryFile("year=2024/part", bytes).rows(format.input(Dated.class)));
+    }
+
+    @Test
+    void aNestedRecordMayGainAnOptionalMember() throws IOException {
+        record Old(String os) {}
+        record Grown(String os, @Column(optional = true) String model) {}
+        record Strict(String os, String model) {}
+        record Before(List<Old> devices) {}
+        record After(List<Grown> devices) {}
+        record Refused(List<Strict> devices) {}
+        for (var output : List.of(Parquet.rows("out"), Avro.rows("out"))) {
+            MemoryFile old = MemoryFile.of(output, Before.class, List.of(new Before(List.of(new Old("a")))));
+            for (Class<?> type : List.of(After.class, Refused.class)) {
+                var check = (ColumnCheck) output.addingColumns().format().forValues(type);
+                assertEquals(
+                        type == After.class,
+                        check.compareWith(old, old.slice(0, old.bytes.length)).isEmpty());
+            }
+        }
     }
 }

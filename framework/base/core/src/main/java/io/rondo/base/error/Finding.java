@@ -49,7 +49,7 @@ public enum Finding {
     LOST_ORDER,
     /** A {@code compareTo}, {@code equals} or {@code ==} of the program does not hold across a shuffle. */
     IGNORED_COMPARISON,
-    /** An object would not come out of a shuffle or a branch as it went in. */
+    /** A value would not come out of a shuffle, a branch or an output as it went in. */
     CHANGED_VALUE,
     /** A record of {@code Text.table} takes several lines. */
     LINE_BREAK,

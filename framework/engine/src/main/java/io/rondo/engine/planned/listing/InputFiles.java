@@ -204,10 +204,10 @@ public final class InputFiles {
         new DeadFiles(listings).requireNone(found, files.subList(first, files.size()));
     }
 
-    /** Names that Hadoop's input formats skip, and the lock file that Excel keeps beside an open workbook. */
+    /** Names that Spark skips, which spares a partition such as {@code _date=1}, and the lock file that Excel keeps beside an open workbook. */
     public static boolean hidden(String name) {
         return name.startsWith(".")
-                || name.startsWith("_")
+                || (name.startsWith("_") && !name.contains("="))
                 || (name.startsWith("~$") && name.matches("(?i).*\\.xls[xmb]?"));
     }
 

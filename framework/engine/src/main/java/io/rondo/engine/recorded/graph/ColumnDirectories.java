@@ -2,6 +2,8 @@ package io.rondo.engine.recorded.graph;
 
 import io.rondo.api.Function1;
 import io.rondo.api.IllegalPlan;
+import io.rondo.base.error.Finding;
+import io.rondo.base.log.Warnings;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.time.temporal.TemporalAccessor;
@@ -82,6 +84,13 @@ public final class ColumnDirectories implements Function1<Object, String> {
             String text = text(given.get(i), columns.get(i));
             path.append(prefixes[i]);
             if (text.isEmpty()) {
+                if (given.get(i) != null) {
+                    Warnings.refuse(
+                            Finding.CHANGED_VALUE,
+                            "The partition column " + columns.get(i)
+                                    + " has an empty string, which shares the directory of"
+                                    + " null, and would be read back as null. Give it another value, or null.");
+                }
                 path.append(NULL);
             } else {
                 escape(text, text.equals(NULL) || text.equalsIgnoreCase("null"), path); // DuckDB's name for null

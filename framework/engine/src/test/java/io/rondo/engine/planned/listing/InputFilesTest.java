@@ -149,6 +149,15 @@ class InputFilesTest {
     }
 
     @Test
+    void aPartitionMayBeginWithAnUnderscore() throws IOException {
+        Path table = directory.resolve("table");
+        for (String name : List.of("_date=1", "_temporary", ".date=1")) {
+            Files.writeString(Files.createDirectories(table.resolve(name)).resolve("a"), "x");
+        }
+        assertEquals(List.of("table/_date=1/a"), files(table.toString()));
+    }
+
+    @Test
     void aDirectoryStandsForAllFilesBelowItButHiddenOnes() throws IOException {
         Files.createSymbolicLink(directory.resolve("2024-01-01/sub/top"), directory);
         Files.createSymbolicLink(directory.resolve("nowhere"), directory.resolve("gone"));

@@ -85,7 +85,13 @@ final class AvroColumn {
             case UNION -> Route.UNION;
             case BOOLEAN -> kind == Kind.BOOLEAN ? Route.BOOLEAN : Route.OBJECT;
             case INT ->
-                takesWhole ? Route.INT : kind == Kind.DATE && "date".equals(logical) ? Route.DATE : Route.OBJECT;
+                takesWhole
+                        ? Route.INT
+                        : kind == Kind.DATE
+                                        && "date".equals(logical)
+                                        && schema.getProp(ValueReaders.JULIAN_ZONE) == null
+                                ? Route.DATE
+                                : Route.OBJECT;
             case LONG -> takesWhole ? Route.LONG : Route.OBJECT;
             case FLOAT -> kind == Kind.FLOAT || kind == Kind.DOUBLE ? Route.FLOAT : Route.OBJECT;
             case DOUBLE -> kind == Kind.DOUBLE ? Route.DOUBLE : Route.OBJECT;

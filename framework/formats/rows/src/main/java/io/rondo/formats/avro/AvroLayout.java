@@ -164,7 +164,7 @@ record AvroLayout(Schema schema, ValueWriter writer) {
     }
 
     private static AvroLayout scalar(ScalarType type) {
-        ValueWriter micros = (value, out) -> out.writeLong(StoredValues.micros(value));
+        ValueWriter micros = (value, out) -> out.writeLong(StoredValues.wholeMicros(value));
         return switch (type.kind()) {
             case BOOLEAN -> plain(Schema.Type.BOOLEAN, (value, out) -> out.writeBoolean((Boolean) value));
             case BYTE, SHORT, INT -> plain(Schema.Type.INT, (value, out) -> out.writeInt(((Number) value).intValue()));

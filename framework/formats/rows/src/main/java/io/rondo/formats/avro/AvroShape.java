@@ -82,6 +82,7 @@ public final class AvroShape {
             case "bytes decimal", "fixed decimal" ->
                 new Scalar(BigDecimal.class, "", number(schema, "precision"), number(schema, "scale"));
             case "fixed uuid", "string uuid" -> new Scalar(UUID.class);
+            case "fixed duration" -> new Scalar(ValueReaders.isDuration(schema) ? String.class : byte[].class);
             case "int date" -> new Scalar(LocalDate.class);
             case "int time-millis", "long time-micros" -> new Scalar(LocalTime.class);
             case "long timestamp-millis", "long timestamp-micros", "long timestamp-nanos" -> new Scalar(Instant.class);

@@ -3,12 +3,14 @@ package io.rondo.formats.avro;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.FileStreams;
+import io.rondo.formats.file.JulianTimes;
 import io.rondo.formats.row.BadValue;
 import io.rondo.plan.compress.SequenceFileAdvice;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Objects;
 import org.apache.avro.Schema;
 import org.apache.avro.file.DataFileConstants;
@@ -38,6 +40,8 @@ abstract class ContainerReader implements Closeable {
         AvroSnappy.registerIfMissing();
         try (var header = new DataFileReader<>(new Seekable(file), new NoRows())) {
             schema = header.getSchema();
+            JulianTimes.of(header::getMetaString, JulianTimes.Kind.INSTANT)
+                    .ifPresent(julian -> ValueReaders.markJulian(schema, julian, new HashSet<>()));
             byte[] marker = markerBefore(file, header.previousSync());
             if (!Arrays.equals(marker, markerBefore(file, file.length()))) {
                 throw new BadValue("it was cut short, or is still being written");

@@ -5,6 +5,7 @@ import static io.rondo.formats.row.StoredValues.MILLIS_PER_SECOND;
 import static io.rondo.formats.row.StoredValues.NANOS_PER_SECOND;
 
 import io.rondo.formats.file.Intervals;
+import io.rondo.formats.file.JulianTimes;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ListType;
@@ -16,10 +17,12 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.io.Decoder;
@@ -29,7 +32,29 @@ import org.apache.avro.io.Decoder;
  * throws {@link BadValue} has passed its whole value, so that the next row can be read.
  */
 final class ValueReaders {
+    /** The property with which {@link #markJulian} notes the writer's zone. */
+    static final String JULIAN_ZONE = "rondo.julian";
+
     private ValueReaders() {}
+
+    /** @param seen the names of the records so far, which may contain themselves */
+    static void markJulian(Schema schema, JulianTimes julian, Set<String> seen) {
+        switch (schema.getType()) {
+            case RECORD -> {
+                if (seen.add(schema.getFullName())) {
+                    schema.getFields().forEach(field -> markJulian(field.schema(), julian, seen));
+                }
+            }
+            case UNION -> schema.getTypes().forEach(branch -> markJulian(branch, julian, seen));
+            case ARRAY -> markJulian(schema.getElementType(), julian, seen);
+            case MAP -> markJulian(schema.getValueType(), julian, seen);
+            default -> {
+                if (schema.getProp("logicalType") != null) {
+                    schema.addProp(JULIAN_ZONE, julian.zone().getId());
+                }
+            }
+        }
+    }
 
     /** Throws {@link BadValue} if the shapes differ. */
     static ValueReader of(Schema schema, ColumnType type) {
@@ -51,12 +76,16 @@ final class ValueReaders {
             return in -> Intervals.read(bytes(in, Intervals.BYTES), scalar);
         } else if (type instanceof ScalarType scalar) {
             ValueReader values = logical(schema, physical(schema, scalar));
+            if (schema.getProp(JULIAN_ZONE) != null) {
+                var julian = new JulianTimes(ZoneId.of(schema.getProp(JULIAN_ZONE)));
+                return in -> scalar.convert(julian.converted(values.read(in)));
+            }
             return in -> scalar.convert(values.read(in));
         }
         throw BadValue.mismatch(stored.getName(), type);
     }
 
-    private static boolean isDuration(Schema schema) {
+    static boolean isDuration(Schema schema) {
         return schema.getType() == Schema.Type.FIXED
                 && schema.getFixedSize() == Intervals.BYTES
                 && "duration".equals(schema.getProp("logicalType"));

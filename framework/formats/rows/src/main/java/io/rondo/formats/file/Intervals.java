@@ -15,16 +15,23 @@ public final class Intervals {
 
     /** Whether the type takes an interval as such, and not as bytes. */
     public static boolean suit(ScalarType type) {
-        return type.javaClass() == Duration.class || type.javaClass() == Period.class;
+        return type.javaClass() == Duration.class
+                || type.javaClass() == Period.class
+                || type.javaClass() == String.class;
     }
 
-    /** A Duration, whose days have 24 hours, or a Period. Throws {@link BadValue} if a part would be lost. */
+    /** A Duration, whose days have 24 hours, a Period, or text in ISO 8601. Throws {@link BadValue} if a part would be lost. */
     public static Object read(byte[] bytes, ScalarType type) {
         ByteBuffer parts = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         long months = Integer.toUnsignedLong(parts.getInt());
         long days = Integer.toUnsignedLong(parts.getInt());
         long millis = Integer.toUnsignedLong(parts.getInt());
-        if (type.javaClass() == Duration.class && months == 0) {
+        if (type.javaClass() == String.class) {
+            return "P" + (months > 0 ? months + "M" : "") + (days > 0 ? days + "D" : "")
+                    + (millis > 0 || months + days == 0
+                            ? Duration.ofMillis(millis).toString().substring(1)
+                            : "");
+        } else if (type.javaClass() == Duration.class && months == 0) {
             return Duration.ofDays(days).plusMillis(millis);
         } else if (type.javaClass() == Period.class && millis == 0 && Math.max(months, days) <= Integer.MAX_VALUE) {
             return Period.of(0, (int) months, (int) days).normalized();

@@ -8,6 +8,7 @@ import io.rondo.formats.shape.Shape;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Optional;
 
 /** What a format adds to {@link RowOutput}. Its {@code toString} names its parameters. */
 public interface RowEncoding {
@@ -56,12 +57,19 @@ public interface RowEncoding {
     /** Begins a file. The stream is buffered, and the caller flushes it. */
     Rows open(RowType<?> type, OutputStream out) throws IOException;
 
-    /** @param words equal for files that fit together */
-    record Columns(List<String> names, String words) {
+    /**
+     * @param words equal for files that fit together
+     * @param shape empty if the file declares no types
+     */
+    record Columns(List<String> names, String words, Optional<Shape.Struct> shape) {
         public static final Columns UNKNOWN = new Columns(List.of(), "");
 
+        public Columns(List<String> names, String words) {
+            this(names, words, Optional.empty());
+        }
+
         public static Columns of(Shape.Struct shape) {
-            return new Columns(shape.names(), shape.inWords());
+            return new Columns(shape.names(), shape.inWords(), Optional.of(shape));
         }
     }
 

@@ -11,7 +11,11 @@ import io.rondo.engine.planned.io.ColumnCheck;
 import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.graph.TakesRowsInAnyOrder;
 import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.ListType;
+import io.rondo.formats.row.MapType;
 import io.rondo.formats.row.RowType;
+import io.rondo.formats.shape.Shape;
 import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.DecompressedSlice;
 import io.rondo.plan.compress.Decompression;
@@ -19,6 +23,7 @@ import io.rondo.plan.compress.UnreadableInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -130,8 +135,45 @@ public final class RowOutput implements OutputFormat<Object, Record>, ColumnChec
                 .filter(field ->
                         present.contains(field) || !declared.fields().get(field).optional())
                 .toArray();
-        return present.stream().noneMatch(field -> field < 0)
-                && columnsOf(emptyFile(declared.only(old))).words().equalsIgnoreCase(inFile.words());
+        if (present.stream().anyMatch(field -> field < 0)) {
+            return false;
+        }
+        RowEncoding.Columns written = columnsOf(emptyFile(declared.only(old)));
+        return written.shape()
+                .map(shape -> withoutNew(shape, declared, inFile.shape().orElseThrow())
+                        .inWords())
+                .orElse(written.words())
+                .equalsIgnoreCase(inFile.words());
+    }
+
+    /** Leaves out the optional members of nested records that the file lacks. */
+    private static Shape withoutNew(Shape written, ColumnType type, Shape inFile) {
+        if (written instanceof Shape.ListOf own
+                && type instanceof ListType list
+                && inFile instanceof Shape.ListOf old) {
+            return new Shape.ListOf(withoutNew(own.element(), list.element(), old.element()));
+        } else if (written instanceof Shape.MapOf own
+                && type instanceof MapType map
+                && inFile instanceof Shape.MapOf old) {
+            return new Shape.MapOf(own.key(), withoutNew(own.value(), map.value(), old.value()));
+        } else if (written instanceof Shape.Struct own
+                && type instanceof RowType<?> row
+                && inFile instanceof Shape.Struct old) {
+            List<Shape.Member> kept = new ArrayList<>();
+            for (Shape.Member member : own.members()) {
+                RowType.Field field = row.fields().get(row.fieldOf(member.name()));
+                Optional<Shape> twin = old.members().stream()
+                        .filter(other -> other.name().equalsIgnoreCase(member.name()))
+                        .map(Shape.Member::shape)
+                        .findFirst();
+                if (twin.isPresent() || !field.optional()) {
+                    kept.add(new Shape.Member(
+                            member.name(), withoutNew(member.shape(), field.type(), twin.orElse(member.shape()))));
+                }
+            }
+            return new Shape.Struct(kept);
+        }
+        return written;
     }
 
     private byte[] emptyFile(RowType<?> type) throws IOException {

@@ -256,6 +256,35 @@ abstract class Assembler {
         }
     }
 
+    /** The JSON text of a variant. */
+    static final class Variant extends Assembler {
+        private final Assembler group;
+        private final RowType<?> columns;
+        private final ScalarType type;
+        private final String path;
+        private final Row row;
+
+        Variant(Assembler group, RowType<?> columns, ScalarType type, String path, Row row) {
+            super(group);
+            this.group = group;
+            this.columns = columns;
+            this.type = type;
+            this.path = path;
+            this.row = row;
+        }
+
+        @Override
+        Object read(int repetition) {
+            Object[] values = (Object[]) group.read(repetition);
+            try {
+                return values == null ? null : type.convert(VariantJson.of(columns, values));
+            } catch (BadValue e) {
+                row.report(e.in(path));
+                return null;
+            }
+        }
+    }
+
     /** A list, a set or an array. */
     static final class Elements extends Assembler {
         private final ListType type;

@@ -3,6 +3,7 @@ package io.rondo.formats.parquet;
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Ranges;
+import io.rondo.formats.file.JulianTimes;
 import io.rondo.formats.parquet.SchemaNode.Meaning;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
@@ -253,6 +254,7 @@ final class ColumnFilters {
             boolean sameOrder = type.kind() != ScalarType.Kind.STRING
                     && column.physical != Type.INT96
                     && !column.interval
+                    && !(column.julian != null && JulianTimes.isOld(LogicalValues.of(column, raw, stored)))
                     && type.pattern().isEmpty();
             return sameOrder ? sortKey(type.convert(value)) : null;
         } catch (BadValue e) {

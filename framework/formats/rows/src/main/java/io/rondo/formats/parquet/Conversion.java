@@ -80,7 +80,7 @@ final class Conversion implements Risk {
         boolean fits = form == Compact.TEXT
                 ? shortcut == Shortcut.STRING
                 : column.meaning == (form == Compact.DECIMAL ? Meaning.DECIMAL : Meaning.TIMESTAMP);
-        compact = fits ? form : null;
+        compact = fits && column.julian == null ? form : null;
     }
 
     private static Shortcut shortcut(SchemaNode column, Kind kind) {
@@ -103,8 +103,11 @@ final class Conversion implements Risk {
                         column.meaning == Meaning.DECIMAL && column.scale >= 0 && column.scale <= MAX_EXACT_SCALE;
                 yield whole || digits && exact ? Shortcut.QUOTIENT : Shortcut.NONE;
             }
-            case STRING -> asStored && column.holdsBytes() && physical != Type.INT96 ? Shortcut.STRING : Shortcut.NONE;
-            case DATE -> column.meaning == Meaning.DATE ? Shortcut.DATE : Shortcut.NONE;
+            case STRING ->
+                asStored && column.holdsBytes() && physical != Type.INT96 && !column.holdsIntervals()
+                        ? Shortcut.STRING
+                        : Shortcut.NONE;
+            case DATE -> column.meaning == Meaning.DATE && column.julian == null ? Shortcut.DATE : Shortcut.NONE;
             default -> Shortcut.NONE;
         };
     }

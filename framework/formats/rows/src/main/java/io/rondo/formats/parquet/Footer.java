@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.parquet.format.Encoding;
 
 /**
@@ -159,6 +161,7 @@ final class Footer {
 
     private void readFile(ThriftReader in) throws IOException {
         boolean hasGroups = false;
+        Map<String, String> metadata = new HashMap<>();
         for (int id = in.field(0); id != END; id = in.field(id)) {
             switch (id) {
                 case 2 -> {
@@ -176,7 +179,7 @@ final class Footer {
                 }
                 case 5 -> {
                     for (int count = in.list(); count > 0; count--) {
-                        readKeyValue(in);
+                        readKeyValue(in, metadata);
                     }
                 }
                 case 6 -> createdBy = in.string();
@@ -192,16 +195,22 @@ final class Footer {
         if (schema == null || !hasGroups) {
             throw new IOException("the schema or the list of row groups is missing");
         }
+        geo = metadata.containsKey("geo");
+        if (!metadata.isEmpty()) {
+            schema.mark(metadata);
+        }
     }
 
-    private void readKeyValue(ThriftReader in) throws IOException {
+    private void readKeyValue(ThriftReader in, Map<String, String> metadata) throws IOException {
         String key = "";
         for (int id = in.field(0); id != END; id = in.field(id)) {
             if (id == 1) {
                 key = in.string();
-                geo |= key.equals("geo");
+                metadata.put(key, "");
             } else if (id == 2 && key.equals(ArrowDurations.KEY)) {
                 ArrowDurations.mark(in.binary(), leaves);
+            } else if (id == 2) {
+                metadata.put(key, in.string());
             } else {
                 in.skip();
             }

@@ -53,13 +53,11 @@ final class LogicalValues {
     static Object of(SchemaNode column, long raw, byte[] bytes, ScalarType wanted) {
         if (column.durationUnit != null && column.physical == Type.INT64 && wanted.javaClass() == Duration.class) {
             return Duration.of(raw, column.durationUnit);
-        } else if (column.interval
-                && column.holdsBytes()
-                && column.width() == Intervals.BYTES
-                && Intervals.suit(wanted)) {
+        } else if (column.holdsIntervals() && Intervals.suit(wanted)) {
             return Intervals.read(copy(raw, bytes), wanted);
         }
-        return of(column, raw, bytes);
+        Object stored = of(column, raw, bytes);
+        return column.julian == null ? stored : column.julian.converted(stored);
     }
 
     /** Makes of a raw value, as {@link Values} decodes it, what {@code ScalarType.convert} takes. */

@@ -3,6 +3,7 @@ package io.rondo.formats.parquet;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.Note;
 import io.rondo.formats.parquet.SchemaNode.Meaning;
+import io.rondo.formats.row.TargetForm;
 import io.rondo.formats.shape.Shape;
 import io.rondo.formats.shape.Shape.Scalar;
 import java.io.IOException;
@@ -37,7 +38,8 @@ public final class ParquetShape {
         return struct(footer.schema);
     }
 
-    private static Shape.Struct struct(SchemaNode group) {
+    /** Of a variant too, these are its columns. */
+    static Shape.Struct struct(SchemaNode group) {
         return new Shape.Struct(group.children.stream()
                 .map(child ->
                         new Shape.Member(child.name, child.isRepeated() ? new Shape.ListOf(of(child)) : of(child)))
@@ -50,6 +52,8 @@ public final class ParquetShape {
                     ? new Scalar(BigDecimal.class, "", node.precision, node.scale)
                     : new Scalar(javaClass(node));
             return node.repetition == FieldRepetitionType.REQUIRED ? scalar : scalar.nullable();
+        } else if (node.variant) {
+            return new Scalar(String.class, TargetForm.DOCUMENT, 0, 0);
         } else if (node.meaning != Meaning.LIST && node.meaning != Meaning.MAP) {
             return struct(node);
         }
@@ -83,7 +87,8 @@ public final class ParquetShape {
                     case FLOAT -> float.class;
                     case DOUBLE -> double.class;
                     case INT96 -> Instant.class;
-                    case BYTE_ARRAY, FIXED_LEN_BYTE_ARRAY -> column.text ? String.class : byte[].class;
+                    case BYTE_ARRAY, FIXED_LEN_BYTE_ARRAY ->
+                        column.text || column.holdsIntervals() ? String.class : byte[].class;
                 };
         };
     }

@@ -1,6 +1,7 @@
 package io.rondo.formats.parquet;
 
 import io.rondo.api.io.InputFile;
+import io.rondo.formats.file.UntypedRows;
 import io.rondo.formats.parquet.SchemaNode.Meaning;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
@@ -86,6 +87,10 @@ final class Projection {
         boolean isMap = place.node.meaning == Meaning.MAP;
         if (place.node.isColumn()) {
             return type instanceof ScalarType scalar ? scalar(place, scalar) : mismatch(place, type);
+        } else if (place.node.variant && type instanceof ScalarType text) {
+            RowType<?> columns = UntypedRows.of(ParquetShape.struct(place.node));
+            risks.add(Risk.ALWAYS);
+            return new Assembler.Variant(struct(place, columns), columns, text, place.path, row);
         } else if (isList && type instanceof ListType list) {
             return list(place, list);
         } else if (isMap && type instanceof MapType map) {
@@ -93,7 +98,11 @@ final class Projection {
         } else if (!isList && !isMap && type instanceof RowType<?> record) {
             return struct(place, record);
         }
-        throw BadValue.mismatch(isList ? "a list" : isMap ? "a map" : "a struct", type)
+        throw BadValue.mismatch(
+                        isList
+                                ? "a list"
+                                : isMap ? "a map" : place.node.variant ? "a variant, which is JSON text," : "a struct",
+                        type)
                 .in(place.path);
     }
 

@@ -2,6 +2,8 @@ package io.rondo.formats.parquet;
 
 import static io.rondo.formats.parquet.ThriftReader.END;
 
+import io.rondo.formats.file.Intervals;
+import io.rondo.formats.file.JulianTimes;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.RowType;
@@ -11,6 +13,7 @@ import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.parquet.format.ConvertedType;
 import org.apache.parquet.format.FieldRepetitionType;
 import org.apache.parquet.format.Type;
@@ -60,6 +63,12 @@ final class SchemaNode implements Cloneable {
 
     /** Whether its logical type is a geometry or a geography. */
     boolean spatial;
+
+    /** Whether the group's columns together hold one value of any type. */
+    boolean variant;
+
+    /** Null unless the file marks the column's days as Julian. */
+    JulianTimes julian;
 
     /** The ticks of a time or timestamp in a second. */
     long perSecond;
@@ -160,6 +169,7 @@ final class SchemaNode implements Cloneable {
                     };
             if (logical == null) {
                 text |= id == 1 || id == 4 || id == 12; // a string, an enum or JSON
+                variant |= id == 16;
                 spatial |= id == 17 || id == 18;
                 in.skip();
             } else {
@@ -189,6 +199,30 @@ final class SchemaNode implements Cloneable {
                 in.skip();
             }
         }
+    }
+
+    /** Applies what the keys and values of the footer say, here and below. */
+    void mark(Map<String, String> metadata) {
+        // Spark 4.0 declares a variant only in its own schema.
+        variant |= metadata.getOrDefault("org.apache.spark.sql.parquet.row.metadata", "")
+                        .contains("\"variant\"")
+                && repetition != null
+                && childNames().equals(List.of("value", "metadata"))
+                && children.stream().allMatch(child -> child.physical == Type.BYTE_ARRAY && !child.text);
+        if (meaning == Meaning.DATE || (meaning == Meaning.TIMESTAMP && utc) || physical == Type.INT96) {
+            JulianTimes.Kind kind = meaning == Meaning.DATE
+                    ? JulianTimes.Kind.DATE
+                    : physical == Type.INT96 ? JulianTimes.Kind.INT96 : JulianTimes.Kind.INSTANT;
+            julian = JulianTimes.of(metadata::get, kind).orElse(null);
+        }
+        for (SchemaNode child : children) {
+            child.mark(metadata);
+        }
+    }
+
+    /** Whether its bytes are the three numbers of an interval. */
+    boolean holdsIntervals() {
+        return interval && holdsBytes() && width() == Intervals.BYTES;
     }
 
     boolean isColumn() {

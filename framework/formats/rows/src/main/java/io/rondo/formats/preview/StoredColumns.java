@@ -10,53 +10,20 @@ import io.rondo.formats.Parquet;
 import io.rondo.formats.avro.AvroInput;
 import io.rondo.formats.avro.AvroShape;
 import io.rondo.formats.file.Note;
+import io.rondo.formats.file.UntypedRows;
 import io.rondo.formats.orc.OrcInput;
 import io.rondo.formats.parquet.ParquetInput;
 import io.rondo.formats.parquet.ParquetShape;
 import io.rondo.formats.parquet.Where;
-import io.rondo.formats.row.ColumnType;
-import io.rondo.formats.row.ListType;
-import io.rondo.formats.row.MapType;
 import io.rondo.formats.row.RowType;
-import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.shape.Shape;
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /** The columns of Avro, Parquet or ORC files. Their rows come from the readers that jobs use, as the types that are proposed. */
 final class StoredColumns extends Sample {
-    /** Each type that a schema can lead to. */
-    private record Scalars(
-            Boolean flag,
-            Integer small,
-            Long whole,
-            Float single,
-            Double real,
-            BigInteger large,
-            BigDecimal exact,
-            String text,
-            byte[] bytes,
-            UUID uuid,
-            LocalDate date,
-            LocalTime time,
-            LocalDateTime timestamp,
-            Instant instant,
-            Duration duration) {}
-
-    private static final Map<Class<?>, ScalarType> SCALARS = RowType.of(Scalars.class).scalars("a schema").stream()
-            .collect(Collectors.toMap(ScalarType::javaClass, type -> type));
-
     private final FileFormat format;
     private Shape.Struct columns;
 
@@ -82,7 +49,7 @@ final class StoredColumns extends Sample {
         if (!showsMore() || readable.members().isEmpty()) {
             return;
         }
-        RowType<Object[]> type = rowType(readable);
+        RowType<Object[]> type = UntypedRows.of(readable);
         InputFormat<Long, Object[]> input =
                 switch (format) {
                     case PARQUET -> new ParquetInput<>(type, Where.ALL);
@@ -94,23 +61,6 @@ final class StoredColumns extends Sample {
                 shown.add(byName(readable, reader.value()));
             }
         }
-    }
-
-    private static RowType<Object[]> rowType(Shape.Struct struct) {
-        return RowType.untyped(struct.members().stream()
-                .map(member -> new RowType.Field(member.name(), member.name(), type(member.shape()), member.optional()))
-                .toList());
-    }
-
-    private static ColumnType type(Shape shape) {
-        if (shape instanceof Shape.Scalar scalar) {
-            return SCALARS.get(scalar.nullable().type());
-        } else if (shape instanceof Shape.ListOf list) {
-            return new ListType(List.class, type(list.element()));
-        } else if (shape instanceof Shape.MapOf map) {
-            return new MapType((ScalarType) type(map.key()), type(map.value()));
-        }
-        return rowType((Shape.Struct) shape);
     }
 
     private static Map<String, Object> byName(Shape.Struct struct, Object[] values) {

@@ -1,5 +1,6 @@
 package io.rondo.formats.row;
 
+import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.Utf8;
 import java.nio.ByteBuffer;
@@ -62,6 +63,17 @@ public final class StoredValues {
         } catch (ArithmeticException e) {
             throw outOfRange(time);
         }
+    }
+
+    /** The same for a value that is written, which is refused if it has finer digits. */
+    public static long wholeMicros(Object time) {
+        if (Losses.hasNanos(time)) {
+            Connectors.refuse(
+                    "changed-value",
+                    "A time has nanoseconds, which Parquet, Avro and Iceberg would cut to microseconds. Write its column"
+                            + " as a String to keep them, or cut them yourself.");
+        }
+        return micros(time);
     }
 
     private static BadValue outOfRange(Object time) {

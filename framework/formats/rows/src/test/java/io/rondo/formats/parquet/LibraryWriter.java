@@ -23,6 +23,11 @@ final class LibraryWriter {
 
     /** A file of one row group, without compression. */
     static byte[] file(MessageType schema, ParquetProperties properties, List<Group> rows) throws IOException {
+        return file(schema, properties, rows, Map.of());
+    }
+
+    static byte[] file(MessageType schema, ParquetProperties properties, List<Group> rows, Map<String, String> metadata)
+            throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         var file = new ParquetFileWriter(
                 new StreamFile(out), schema, ParquetFileWriter.Mode.CREATE, 0, 0, null, properties);
@@ -40,7 +45,7 @@ final class LibraryWriter {
         file.startBlock(rows.size());
         pages.flushToFileWriter(file);
         file.endBlock();
-        file.end(Map.of());
+        file.end(metadata);
         return out.toByteArray();
     }
 

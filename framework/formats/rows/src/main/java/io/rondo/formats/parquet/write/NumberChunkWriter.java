@@ -110,7 +110,7 @@ final class NumberChunkWriter extends ChunkWriter {
         }
         return switch (type.kind()) {
             case DECIMAL -> unscaled(value);
-            case TIME, INSTANT, LOCAL_DATE_TIME -> StoredValues.micros(value);
+            case TIME, INSTANT, LOCAL_DATE_TIME -> StoredValues.wholeMicros(value);
             default -> Column.number(value);
         };
     }
