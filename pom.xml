@@ -117,6 +117,7 @@
     <postgresql.version>42.7.15</postgresql.version>
     <grpc.version>1.85.1</grpc.version> <!-- later ones fail on Netty 4.1, which Spring Boot 3 forces on users of the client -->
     <guava.version>33.8.0-jre</guava.version>
+    <h2.version>2.3.232</h2.version>
     <hadoop.version>3.5.0</hadoop.version>
     <hadoop-tools.version>3.4.2</hadoop-tools.version> <!-- the last Streaming and examples on Maven Central -->
     <iceberg.version>1.12.0</iceberg.version>
@@ -386,6 +387,11 @@
         <groupId>org.mariadb.jdbc</groupId>
         <artifactId>mariadb-java-client</artifactId>
         <version>${mariadb.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.h2database</groupId>
+        <artifactId>h2</artifactId>
+        <version>${h2.version}</version>
       </dependency>
       <dependency>
         <groupId>com.mysql</groupId>

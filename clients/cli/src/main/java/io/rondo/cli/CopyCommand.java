@@ -164,7 +164,7 @@ public final class CopyCommand extends Command {
                     Survey.Result whole = survey(given.overwriting(), engine);
                     ofSurvey.putAll(whole.settings(given));
                     ofSurvey.put(JobPlan.TAKEN, "");
-                    recoverBy(job(rondo, given, whole.transfers(), jars, fetched, ofJob, settings), reporting);
+                    recoverBy(job(rondo, whole.settled(given), whole.transfers(), jars, fetched, ofJob, settings), reporting);
                     ofSurvey.clear();
                 }
                 while (true) {
@@ -186,7 +186,7 @@ public final class CopyCommand extends Command {
                     }
                     try {
                         return await(
-                                job(rondo, given, transfers, jars, fetched, ofJob, settings), reporting, report, line);
+                                job(rondo, found.settled(given), transfers, jars, fetched, ofJob, settings), reporting, report, line);
                     } catch (RondoException e) {
                         if (!e.code().equals("position-moved") || !given.mirrors()) {
                             throw e;
@@ -272,7 +272,7 @@ public final class CopyCommand extends Command {
             Survey.Result found = Survey.of(given, engine.settings().jobSettings());
             warnings.check(List.of());
             found.assumptions().forEach(Warnings::notice);
-            return Comparison.of(given, found.transfers());
+            return Comparison.of(found.settled(given), found.transfers());
         }
     }
 

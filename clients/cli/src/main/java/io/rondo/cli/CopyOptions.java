@@ -59,7 +59,7 @@ final class CopyOptions {
                 .addOption(option(
                         "time-zone",
                         "ZONE",
-                        "the zone of times without one, for a database's columns with zones; UTC by default"))
+                        "the zone of times without one, for a database's columns with zones; the database's by default"))
                 .addOption(option("append", null, "add to targets that exist"))
                 .addOption(option("incremental", "PATH", "copy only what is new, and keep the position at this path"))
                 .addOption(

@@ -1,4 +1,5 @@
 package io.rondo.jdbc;
+import io.rondo.jdbc.read.Reading;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.jdbc.connection.Dialect;
@@ -16,7 +17,8 @@ final class Dialects {
     private static final Dialect MARIADB = new MariaDbDialect();
     private static final Dialect SQLITE = new SqliteDialect();
     private static final List<Dialect> KNOWN = List.of(POSTGRES, MARIADB, SQLITE);
-    private static final Dialect OTHER = new Other();
+    private static final Dialect DUCKDB = new Other(Reading.DUCKDB);
+    private static final Dialect OTHER = new Other(Reading.STANDARD);
 
     private Dialects() {}
 
@@ -29,12 +31,13 @@ final class Dialects {
                     case "postgresql" -> POSTGRES;
                     case "mariadb", "mysql" -> MARIADB;
                     case "sqlite" -> SQLITE;
+                    case "duckdb" -> DUCKDB;
                     default -> OTHER;
                 });
     }
 
     /** It is only read, in standard SQL. Its driver may wrap that of a known database, and then has the same failures. */
-    private static final class Other implements Dialect {
+    private record Other(Reading reading) implements Dialect, Reading.Provider {
         @Override
         public String name() {
             return "OTHER";

@@ -1,4 +1,5 @@
 package io.rondo.jdbc;
+import io.rondo.jdbc.connection.UserZone;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Sink;
@@ -25,7 +26,6 @@ import io.rondo.jdbc.write.Writing;
 import java.lang.ref.Reference;
 import java.sql.SQLException;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +62,12 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema, Loading
 
     @Override
     public Tables loading(ZoneId zone, boolean ofFiles) {
-        return new JdbcTables(jdbc, database, schema, new Loading(zone, ofFiles));
+        return new JdbcTables(jdbc, database, schema, new Loading(Optional.of(zone), ofFiles));
+    }
+
+    @Override
+    public Tables loadingWithoutZone(boolean ofFiles) {
+        return new JdbcTables(jdbc, database, schema, new Loading(Optional.empty(), ofFiles));
     }
 
     @Override
@@ -198,10 +203,15 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema, Loading
     }
 
     @Override
-    public Optional<String> timeZone() throws Exception {
+    public Optional<ZoneId> timeZone() throws Exception {
         try (Session session = database.connectToExisting()) {
-            return database.dialect().zoneUnlessUtc(session);
+            return UserZone.of(session);
         }
+    }
+
+    @Override
+    public boolean wasLoadedInUtc(String table) throws Exception {
+        return new TargetColumns(database).hasEarlierLoads(sql(table));
     }
 
     @Override
@@ -211,7 +221,7 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema, Loading
 
     @Override
     public UnaryOperator<Object> timesAsStored(boolean zoned) {
-        return new TargetColumns(database).timesAsStored(zoned ? loading.zone() : ZoneOffset.UTC);
+        return new TargetColumns(database).timesAsStored((zoned ? loading : Loading.USUAL).zone());
     }
 
     @Override

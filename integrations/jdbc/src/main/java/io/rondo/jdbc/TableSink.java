@@ -31,12 +31,10 @@ import io.rondo.jdbc.write.StagingWriter;
 import io.rondo.jdbc.write.TableCommitter;
 import io.rondo.jdbc.write.TableMarker;
 import io.rondo.jdbc.write.Writing;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.regex.Pattern;
 
 /** A table as a sink. The tables of one URL, however it is spelt, share a committer. Dead runs have a digest of this class name. */
@@ -230,10 +228,8 @@ record TableSink<R>(Database database, String table, RowType<R> type, LoadRules 
         }
     }
 
-    /** A digest keeps the name within PostgreSQL's 63 bytes. */
     StagingTable staging(String job) {
-        UUID digest = UUID.nameUUIDFromBytes((job + " " + name()).getBytes(StandardCharsets.UTF_8));
-        return new StagingTable("rondo_" + digest.toString().replace("-", ""), table, type, mode);
+        return new StagingTable(StagingTable.nameOf(job, name()), table, type, mode);
     }
 
     @Override

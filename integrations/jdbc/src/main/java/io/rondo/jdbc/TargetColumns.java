@@ -1,4 +1,12 @@
 package io.rondo.jdbc;
+import io.rondo.jdbc.write.StagingTable;
+import io.rondo.jdbc.sql.SqlType;
+import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.jdbc.write.EarlierLoads;
+import io.rondo.jdbc.write.Loading;
+import io.rondo.jdbc.write.LocalTimes;
+import java.util.function.Function;
+import java.util.Optional;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Sink;
@@ -47,11 +55,25 @@ record TargetColumns(Database database) {
             Relation table = new Relation(session, sql);
             return withDocuments(catalog.demandedTypes(table), table);
         } catch (SQLException e) {
-            // a user may add rows without the right to read any, and the sink checks each value
             if (catalog.isDenied(e)) {
-                return Schema.EMPTY;
+                return binaryColumns(sql);
             }
             throw e;
+        }
+    }
+
+    /** A user may add rows without the right to read any. The sink checks each value, but cannot tell Base64 from text. */
+    private Schema binaryColumns(String sql) throws Exception {
+        try (Session session = database.connectToExisting();
+                Server server = Server.on(session, database.url(), "", "")) {
+            Schema binary = Schema.EMPTY;
+            for (Map.Entry<String, SqlType> column : server.columns(sql).entrySet()) {
+                var staged = new StagingTable.Column(0, server.quoted(column.getKey()), column.getValue());
+                if (!column.getValue().array() && server.isBinary(sql, staged)) {
+                    binary = binary.with(column.getKey(), byte[].class);
+                }
+            }
+            return binary;
         }
     }
 
@@ -99,27 +121,44 @@ record TargetColumns(Database database) {
     }
 
     /** It holds no connection between two values, since its task may have more threads than the job has connections. */
-    UnaryOperator<Object> timesAsStored(ZoneId zone) {
-        var times = new ServerTimes();
-        return !readsTimes()
-                ? UnaryOperator.identity()
-                : value -> {
-                    try (Link link = new Link(database)) {
-                        Object time = ExactTimes.meant(value, zone);
-                        if (time instanceof String text) {
-                            return times.of(text, link).map(Object.class::cast).orElse(value);
-                        } else if (time instanceof LocalDateTime local) {
-                            return local.toInstant(ZoneOffset.UTC);
-                        }
-                        return time instanceof OffsetDateTime || time instanceof ZonedDateTime
-                                ? Instant.from((Temporal) time)
-                                : time;
-                    } catch (BadValue noTime) {
-                        return value;
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                };
+    UnaryOperator<Object> timesAsStored(Optional<ZoneId> zone) {
+        if (!readsTimes()) {
+            return UnaryOperator.identity();
+        }
+        var known = new ServerTimes();
+        Function<String, Optional<Instant>> read = text -> {
+            try (Link link = new Link(database)) {
+                return known.of(text, link);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
+        var times = new LocalTimes(Writing.of(database.dialect()), zone, read);
+        return all -> Loading.each(all, value -> {
+            try {
+                Object time = times.meant(value);
+                if (time instanceof String text) {
+                    return read.apply(text).map(Object.class::cast).orElse(value);
+                } else if (time instanceof LocalDateTime local) {
+                    return local.toInstant(ZoneOffset.UTC);
+                }
+                return time instanceof OffsetDateTime || time instanceof ZonedDateTime
+                        ? Instant.from((Temporal) time)
+                        : time;
+            } catch (BadValue noTime) {
+                return value;
+            }
+        });
+    }
+
+    /** Whether a release before 0.8.0 has loaded the table. */
+    boolean hasEarlierLoads(String sql) throws Exception {
+        try (Session session = database.connectToExisting();
+                Server server = Server.on(session, database.url(), "", "")) {
+            return !new EarlierLoads(server, database).of(sql).isEmpty();
+        } catch (ConnectorRefusal mayNotReadLedger) {
+            return false;
+        }
     }
 
     List<Changes> changesBy(List<Sink<Object, Row>> sinks) throws Exception {

@@ -130,7 +130,7 @@ class CopyCatalogTest extends ReadDatabases {
                     point = '(1,2)'
                     xml = '<a/>'
                     tsvector = 'a b'
-                    oid = 7""";
+                    oid[] = '{7}'""";
             case MARIADB, MYSQL -> """
                     timestamp(3) NULL = '2024-01-01 08:00:00.125'
                     datetime = '2024-01-01 08:00:00'
@@ -292,12 +292,12 @@ class CopyCatalogTest extends ReadDatabases {
     }
 
     @Test
-    void aTypeFetchesLargeObjectsAndOverrulesTheSource() throws Exception {
+    void largeObjectsBecomeBytesAndATypeOverrulesTheSource() throws Exception {
         use(Product.POSTGRES);
         run(
                 from,
                 "CREATE TYPE mood AS ENUM ('glad'); CREATE TABLE t AS SELECT lo_from_bytea(0, 'signed') wording, '1'::jsonb j, 'glad'::mood m");
-        copy(0, "--type wording=byte[] --type j=String");
+        copy(0, "--type j=String");
         assertEquals(
                 List.of("signed text text"),
                 run(to, "SELECT concat_ws(' ', encode(wording, 'escape'), pg_typeof(j), pg_typeof(m)) FROM t"));

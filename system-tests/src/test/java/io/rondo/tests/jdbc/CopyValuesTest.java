@@ -1,4 +1,6 @@
 package io.rondo.tests.jdbc;
+import java.util.stream.Collectors;
+import java.sql.DriverManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -79,11 +81,148 @@ class CopyValuesTest extends CopyCommands {
     }
 
     @Test
-    void theZoneOfTheOptionIsRefusedForArrays() throws Exception {
-        sql(Kind.POSTGRES, "CREATE TABLE visits (at timestamptz[])");
-        String into = into(Kind.POSTGRES, "visits") + " --append --time-zone Europe/Berlin";
-        assertThat(failure(loadJson(2, into, "{'at':['2024-03-05 10:00:00']}"))).contains("arrays of at");
-        loadJson(0, into, "{'at':['2024-03-05 10:00:00+01:00']}");
+    void timesInArraysAndRangesAndInTheServersFormsGetTheZoneToo() throws Exception {
+        sql(Kind.POSTGRES, "CREATE TABLE visits (times timestamptz[], span tstzrange, seen timestamptz)");
+        String into = into(Kind.POSTGRES, "visits") + " --replace-rows --time-zone Europe/Berlin";
+        String query = "SELECT times[1], times[2], upper(span), seen FROM visits";
+        String nine = "2024-03-05 09:00:00+00";
+        for (String second : List.of("2024-03-05 10:00:00", "2024-03-05 11:00:00+02:00")) {
+            String json = "{'times':['2024-03-05 10:00:00','" + second + "',null],'seen':'05-MAR-24 10:00'}";
+            loadJson(0, into, json);
+            assertEquals(List.of(String.join("\t", nine, nine, "NULL", nine)), rows(Kind.POSTGRES, query));
+            loadJson(0, into + " --compare", json);
+            loadJson(1, into.replace("Berlin", "London") + " --compare", json);
+        }
+        load(0, """
+                times,span,seen
+                "{""2024-03-05 10:00"",2024-03-05T09:00Z,NULL}","[2024-03-01,2024-03-05 10:00)",20240305T100000
+                """, into);
+        assertEquals(List.of(String.join("\t", nine, nine, nine, nine)), rows(Kind.POSTGRES, query));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'europe/berlin'", "'CET'", "'UTC+2'", "2", "'CET-1CEST,M3.5.0,M10.5.0/3'", "'Israel'"})
+    void aTimeMeansWhatPostgresMakesOfItInTheUsersZone(String zone) throws Exception {
+        List<String> times = List.of("2024-03-31 02:30", "2024-10-27 02:30", "2024-10-27 01:30", "2024-07-01");
+        sql(Kind.POSTGRES, "DROP TABLE IF EXISTS moments; CREATE TABLE moments (written text, seen timestamptz)");
+        sql(Kind.POSTGRES, "ALTER ROLE etl SET timezone = " + zone);
+        try {
+            String csv = times.stream().map(time -> time + "," + time + "\n").collect(Collectors.joining());
+            load(0, "written,seen\n" + csv, into(Kind.POSTGRES, "moments") + " --replace-rows");
+        } finally {
+            sql(Kind.POSTGRES, "ALTER ROLE etl RESET timezone");
+        }
+        assertEquals(
+                List.of("4"),
+                rows(
+                        Kind.POSTGRES,
+                        "SET timezone = " + zone + "; SELECT count(*) FROM moments WHERE seen = written::timestamptz"));
+    }
+
+    @Test
+    void mariaDbTakesTheFirstOfARepeatedHourAndNoSkippedOne() throws Exception {
+        sql(Kind.MARIADB, "CREATE TABLE nights (seen timestamp NULL)");
+        JsonNode run = load(
+                0,
+                "seen\n2024-10-27 02:30:00\n2024-03-31 02:30:00\n",
+                into(Kind.MARIADB, "nights") + " --append --time-zone Europe/Berlin --rejects @bad");
+        assertEquals(1, run.path("rejects").asInt());
+        assertEquals(List.of("2024-10-27 00:30:00"), rows(Kind.MARIADB, "SELECT * FROM nights"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "MARIADB"})
+    void aTableThatAnEarlierReleaseHasLoadedChangesItsZoneOnlyOnRequest(Kind kind) throws Exception {
+        boolean postgres = kind == Kind.POSTGRES;
+        for (String table : List.of("earlier", "others")) {
+            sql(kind, "CREATE TABLE " + table + " (sold " + (postgres ? "timestamptz)" : "timestamp NULL)"));
+        }
+        sql(kind, "INSERT INTO others VALUES ('2024-01-01')");
+        String into = into(kind, "earlier") + " --append";
+        load(0, "sold\n2024-05-01 10:00\n", into);
+        // 0.7.0 has ended its markers so. Their age must not remove them.
+        sql(kind, "UPDATE rondo_commits SET receipts = NULL, ended = '2024-05-01' WHERE state = 'published'");
+        sql(kind, postgres ? "ALTER ROLE etl SET timezone = 'Europe/Berlin'" : "SET GLOBAL time_zone = '+02:00'");
+        try {
+            load(0, "sold\n2024-05-02 10:00\n", into(kind, "others") + " --append");
+            load(0, "sold\n2024-05-02 10:00Z\n", into);
+            String local = "sold\n2024-05-03 10:00\n";
+            assertEquals("zone-ambiguous", load(2, local, into).at("/failure/code").asText());
+            assertThat(failure(load(1, "sold\n\"\"\n2024-05-03 10:00\n", into + " --sample 1")))
+                    .contains("--time-zone");
+            load(0, local, into + " --time-zone UTC");
+            String advice = "--time-zone " + (postgres ? "Europe/Berlin" : "+02:00");
+            assertThat(failure(load(2, "sold\n2024-05-04 12:00\n", into))).contains(advice);
+            load(0, "sold\n2024-05-04 12:00\n", into + " " + advice);
+            load(0, "sold\n2024-05-05 12:00\n", into);
+        } finally {
+            sql(kind, postgres ? "ALTER ROLE etl RESET timezone" : "SET GLOBAL time_zone = '+00:00'");
+        }
+        assertThat(rows(kind, "SELECT sold FROM earlier")).hasSize(5).allMatch(time -> time.contains(" 10:00:00"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POSTGRES", "MARIADB", "SQLITE", "@out", LAKE})
+    void aLeadingZeroIsDroppedOnlyOnPurpose(String target) throws Exception {
+        String into = (target.matches("[A-Z]+") ? into(Kind.valueOf(target), "shops") : target) + " --append";
+        load(0, "id,zip\n1,1067\n", into);
+        load(1, "id,zip\n1,01067\n", into + " --compare --type zip=String");
+        String second = "id,zip\n2,01067\n";
+        assertThat(failure(load(2, second, into))).contains("leading zero", "one of text", "--type COLUMN=Long");
+        assertThat(failure(load(Commands.ANY_EXIT, second, into + " --type zip=String")))
+                .contains("zip");
+        load(0, second, into + " --type zip=Long");
+    }
+
+    @Test
+    void largeObjectsBringTheirContents() throws Exception {
+        sql(Kind.POSTGRES, """
+                CREATE DOMAIN lo AS oid;
+                CREATE TABLE deeds (id int PRIMARY KEY, oid oid, scan lo);
+                INSERT INTO deeds VALUES (1, lo_from_bytea(0, 'signed'), lo_from_bytea(0, '')), (2, NULL, NULL);
+                CREATE TABLE numbers (LIKE deeds)""");
+        String from = databases.url(Kind.POSTGRES) + " --tables deeds ";
+        copy(0, from + "@deeds.csv");
+        assertThat(Files.readAllLines(directory.resolve("deeds.csv"))).contains("1,c2lnbmVk,\"\"", "2,,");
+        copy(0, from + "@deeds.csv --compare");
+        String mirror = from + into(Kind.POSTGRES, "mirrored") + " --incremental @position";
+        copy(0, mirror);
+        sql(Kind.POSTGRES, "SELECT lo_put(oid, 0, 'S') FROM deeds");
+        copy(1, mirror + " --compare");
+        copy(0, mirror);
+        assertEquals(List.of("Signed"), rows(Kind.POSTGRES, "SELECT encode(oid, 'escape') FROM mirrored WHERE id = 1"));
+
+        String numbers = from + into(Kind.POSTGRES, "numbers");
+        assertThat(failure(copy(2, numbers))).contains("--type oid=Long");
+        sql(Kind.POSTGRES, "INSERT INTO deeds VALUES (3, 7, NULL)");
+        assertThat(failure(copy(Commands.ANY_EXIT, from + "@more.csv")))
+                .contains("names no large object", "--type COLUMN=Long");
+        assertEquals(1, copy(0, from + "@more.csv --rejects @bad").path("rejects").asInt());
+        copy(0, numbers + " --type oid=Long --type scan=Long");
+        copy(0, numbers + " --type oid=Long --type scan=Long --compare");
+    }
+
+    @Test
+    void theTypesOfAnotherDatabaseAreReadOrRefused() throws Exception {
+        String url = "jdbc:h2:" + directory.resolve("other");
+        try (var connection = DriverManager.getConnection(url);
+                var statement = connection.createStatement()) {
+            statement.execute("""
+                    CREATE TABLE t (words varchar ARRAY, sizes int ARRAY, id uuid, rate decfloat, seen timestamp with time zone);
+                    INSERT INTO t VALUES (ARRAY['a, b', NULL], ARRAY[1], '0b0e8c1e-7c1f-4c53-9a53-1f1f1f1f1f1f', 1.25, '2024-01-01 10:00:00+02');
+                    CREATE TABLE fine AS SELECT CAST('2024-01-01 10:00:00.1234567' AS timestamp(7)) seen;
+                    CREATE TABLE nested AS SELECT ROW(1, 'a, b') pair""");
+        }
+        copy(0, url + " @t.parquet --tables T");
+        copy(0, "@t.parquet @t.jsonl");
+        assertThat(Files.readString(directory.resolve("t.jsonl")))
+                .contains("[\"a, b\",null]", "[1]", "0b0e8c1e-7c1f-4c53-9a53-1f1f1f1f1f1f", ":1.25", "T08:00:00Z");
+        for (String target : List.of("@fine.parquet", databases.url(Kind.POSTGRES))) {
+            assertThat(failure(copy(Commands.ANY_EXIT, url + " --tables FINE " + target)))
+                    .contains("microseconds");
+        }
+        assertThat(failure(copy(Commands.ANY_EXIT, url + " @nested.csv --tables NESTED")))
+                .contains("PAIR", "view");
     }
 
     @Test
@@ -119,7 +258,7 @@ class CopyValuesTest extends CopyCommands {
 
     @ParameterizedTest
     @EnumSource(names = {"POSTGRES", "MARIADB"})
-    void timesWithoutAZoneAreInUtcOrInThatOfTheOption(Kind kind) throws Exception {
+    void timesWithoutAZoneAreInThatOfTheDatabaseOrOfTheOption(Kind kind) throws Exception {
         boolean postgres = kind == Kind.POSTGRES;
         sql(
                 kind,
@@ -135,14 +274,9 @@ class CopyValuesTest extends CopyCommands {
         assertEquals(List.of(), said);
         sql(kind, postgres ? "ALTER ROLE etl SET timezone = 'Europe/Berlin'" : "SET GLOBAL time_zone = '+02:00'");
         try {
-            load(0, csv, into + " --quiet");
-            assertEquals(List.of(), said);
+            load(1, csv, into + " --compare");
+            load(0, csv, into + " --compare --time-zone UTC");
             load(0, csv, into + " --fail-on-warning");
-            assertSaid("The times in sold, mixed of in have no zone, and are taken as UTC");
-            String advice = postgres ? "--time-zone Europe/Berlin" : "--time-zone +02:00";
-            assertSaid(advice);
-            load(1, csv, into + " --compare " + advice);
-            load(0, csv, into + " " + advice);
             assertEquals(List.of(), said);
             assertEquals(
                     List.of(
@@ -151,16 +285,14 @@ class CopyValuesTest extends CopyCommands {
                     rows(kind, "SELECT sold, mixed, wall FROM sales ORDER BY id").stream()
                             .map(row -> row.replace("+00", ""))
                             .toList());
-            load(0, csv, into + " --compare " + advice);
-            assertEquals(List.of(), said);
-            load(1, csv, into + " --compare");
-            assertSaid("taken as UTC");
+            load(0, csv, into + " --compare");
+            load(1, csv, into + " --compare --time-zone UTC");
 
             load(0, "id,sold\n1,2024-05-01 23:30:00\n", "@sales.parquet");
             copy(0, "@sales.parquet " + into + " --accept other-columns");
-            assertSaid("The times in sold of sales have no zone");
-            copy(0, "@sales.parquet " + into + " " + advice);
             assertThat(rows(kind, "SELECT sold FROM sales").get(0)).startsWith("2024-05-01 21:30:00");
+            copy(0, "@sales.parquet " + into + " --time-zone +03:00");
+            assertThat(rows(kind, "SELECT sold FROM sales").get(0)).startsWith("2024-05-01 20:30:00");
         } finally {
             sql(kind, postgres ? "ALTER ROLE etl RESET timezone" : "SET GLOBAL time_zone = '+00:00'");
         }
@@ -203,12 +335,12 @@ class CopyValuesTest extends CopyCommands {
 
     @ParameterizedTest
     @EnumSource
-    void bytesAreDecodedOrNamed(Kind kind) throws Exception {
+    void bytesAreDecodedOrRefused(Kind kind) throws Exception {
         sql(kind, "CREATE TABLE files (id int, hash " + (kind == Kind.POSTGRES ? "bytea" : "blob") + ")");
         String hex = "SELECT " + (kind == Kind.POSTGRES ? "encode(hash, 'hex')" : "lower(hex(hash))")
                 + " FROM files ORDER BY id";
         String into = into(kind, "files") + " --replace-rows --fail-on-warning";
-        String csv = "id,hash\n1,\\x01ff02\n2,test\n";
+        String csv = "id,hash\n1,\\x01ff02\n2,dGVzdA==\n";
         assertThat(load(0, csv, into).path("warnings")).isEmpty();
         assertEquals(List.of("01ff02", "74657374"), rows(kind, hex));
         load(0, csv, into + " --compare");
@@ -217,13 +349,17 @@ class CopyValuesTest extends CopyCommands {
         assertEquals("5c78303166663032", rows(kind, hex).get(0));
         load(1, csv, into + " --compare");
 
+        load(0, "id,hash\n1,0x01\n2,0x01ff\n", into);
+        assertEquals(List.of("01", "01ff"), rows(kind, hex));
+        load(0, "id,hash\n1,0x01\n2,0x01ff\n3,Af8C\n", into);
+        assertEquals(List.of("d31d35", "01ff", "01ff02"), rows(kind, hex));
+        assertThat(failure(load(2, "id,hash\n1,hello\n", into))).contains("neither Base64", "COLUMN=String");
+        assertThat(failure(load(2, "id,hash\n1,0123456789abcdef\n", into))).contains("hexadecimal digits or Base64");
+
         csv = "id,hash\n1,Af8C\n";
-        load(2, csv, into);
-        into = into.replace(" --fail-on-warning", "");
-        assertThat(load(0, csv, into).at("/warnings/0").asText()).contains("Base64", "--type 'hash=byte[]'");
+        load(0, csv, into + " --type hash=String");
         assertEquals(List.of("41663843"), rows(kind, hex));
-        assertThat(load(0, csv, into + " --compare").path("warnings")).hasSize(1);
-        assertThat(load(0, csv, into + " --type hash=String").path("warnings")).isEmpty();
+        load(1, csv, into + " --compare");
         assertThat(load(0, csv + "2,\\x03\n", into + " --type hash=byte[]").path("warnings"))
                 .isEmpty();
         assertEquals(List.of("01ff02", "03"), rows(kind, hex));

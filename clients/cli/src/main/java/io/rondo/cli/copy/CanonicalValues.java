@@ -1,4 +1,5 @@
 package io.rondo.cli.copy;
+import io.rondo.formats.row.Losses;
 
 import static io.rondo.cli.copy.OpenValues.is;
 
@@ -36,7 +37,7 @@ final class CanonicalValues {
 
     /** The source's type, unless that is text which the copy has parsed. It has no pattern, since a copy writes none. */
     static Shape commonType(Shape source, Shape copy) {
-        return withoutPatterns(is(source, String.class) && !is(copy, byte[].class) ? copy : source);
+        return withoutPatterns((is(source, String.class) && !is(copy, byte[].class)) || source.equals(new Shape.ListOf(OpenValues.TIME)) ? copy : source);
     }
 
     /** What a value of one side stands for, where a database spells it otherwise than a file does. */
@@ -53,12 +54,12 @@ final class CanonicalValues {
         } else if (OpenValues.isBinary(copy) && !Location.isAddress(given.from())) {
             return StoredValues::withoutHex;
         }
-        boolean zoned = is(copy, Instant.class);
+        boolean zoned = is(OpenValues.elementOf(copy), Instant.class);
         if (source.equals(OpenValues.TIME)) {
             UnaryOperator<Object> stored = given.target().orElseThrow().timesAsStored(zoned);
             return value -> value.toString().isBlank() ? null : stored.apply(value);
         }
-        return (isText && TargetTypes.hasDate(copy)) || (zoned && given.has("time-zone"))
+        return (isText && TargetTypes.hasDate(copy)) || (zoned && given.shiftsTimes())
                 ? given.target().orElseThrow().timesAsStored(zoned)
                 : UnaryOperator.identity();
     }
@@ -138,7 +139,8 @@ final class CanonicalValues {
             if (!(type instanceof ScalarType scalar)) {
                 return value instanceof String text ? json.read(text, type) : value;
             } else if (value instanceof String text) {
-                Object parsed = scalar.parse(text);
+                boolean isCode = Number.class.isAssignableFrom(scalar.javaClass()) && Losses.hasLeadingZero(text);
+                Object parsed = isCode ? text : scalar.parse(text);
                 return parsed == null && !text.isEmpty() ? text : parsed; // N/A differs from null
             } else if (value instanceof Boolean flag && Number.class.isAssignableFrom(scalar.javaClass())) {
                 return flag ? 1 : 0;

@@ -94,14 +94,16 @@ public final class Comparison {
         return subjects;
     }
 
-    /** A value that only text can hold, such as the date {@code infinity}, may be in the copy's database too. */
+    /** A value that only text can hold, such as the date {@code infinity}, may be in the copy's database too. So may the bare number of a large object. */
     static Table withDeclaredText(CopyArguments given, Table source, Table copy) {
         Schema schema = copy.schema();
         if (given.from().startsWith(Location.JDBC) && given.to().startsWith(Location.JDBC)) {
             Map<String, String> names = new TablePair(source, Optional.of(copy)).columns();
             for (String column : given.declared(source)) {
-                if (source.schema().typeOf(column) == String.class && names.containsKey(column)) {
-                    schema = schema.with(names.get(column), String.class);
+                Class<?> type = source.schema().typeOf(column);
+                if (names.containsKey(column)
+                        && (type == String.class || (type == Long.class && schema.typeOf(names.get(column)) == byte[].class))) {
+                    schema = schema.with(names.get(column), type);
                 }
             }
         }
@@ -134,7 +136,9 @@ public final class Comparison {
         Shapes.structOf(declared).members().stream()
                 .filter(column -> column.shape().equals(OpenValues.DOCUMENT)
                         || (OpenValues.is(column.shape(), byte[].class)
-                                && copy.schema().typeOf(column.name()) == String.class))
+                                && copy.schema().typeOf(column.name()) == String.class)
+                        || (OpenValues.is(column.shape(), Long.class)
+                                && copy.schema().typeOf(column.name()) == byte[].class))
                 .forEach(column -> special.put(column.name(), column));
         return copy.withSchema(Shapes.withMembers(
                 copy.schema(),

@@ -74,8 +74,37 @@ public final class CopyArguments extends OptionValues {
 
     /** Empty for files. */
     Optional<Tables> target() {
-        ZoneId zone = one("time-zone").flatMap(CopyArguments::zone).orElse(ZoneOffset.UTC);
-        return tables(to, "to-").map(tables -> tables.loading(zone, !Location.isAddress(from)));
+        boolean ofFiles = !Location.isAddress(from);
+        return tables(to, "to-")
+                .map(tables -> timeZone()
+                        .map(zone -> tables.loading(zone, ofFiles))
+                        .orElseGet(() -> tables.loadingWithoutZone(ofFiles)));
+    }
+
+    /** With the zone that the survey has found for times without one; empty if that is in doubt. */
+    CopyArguments inZone(Optional<ZoneId> zone) {
+        return zone.equals(timeZone())
+                ? this
+                : new CopyArguments(
+                        from,
+                        to,
+                        Stream.concat(
+                                        options().stream(),
+                                        Stream.of("--time-zone="
+                                                + zone.map(ZoneId::getId).orElse("")))
+                                .toList());
+    }
+
+    /** Empty if it is in doubt. The arguments of a survey's job name any zone but UTC. */
+    Optional<ZoneId> timeZone() {
+        return Optional.of(one("time-zone").orElse("UTC"))
+                .filter(name -> !name.isEmpty())
+                .map(name -> ZoneId.of(name).normalized());
+    }
+
+    /** Whether a time without a zone may be another instant than in UTC. */
+    boolean shiftsTimes() {
+        return !timeZone().equals(Optional.of(ZoneOffset.UTC));
     }
 
     /** Whether the target is a database that has types for times. */

@@ -46,7 +46,7 @@ public final class ExistingTargets {
         Schema target = Schema.EMPTY;
         if (toFiles && transfer.action().appends()) {
             target = FileTable.declaredColumns(transfer.target()).orElse(target);
-        } else if (exists && (guessed || (values.isPresent() && values.get().mayShift(table)))) {
+        } else if (exists && (guessed || (values.isPresent() && values.get().dependsOnTarget(table)))) {
             target = given.target().orElseThrow().typesOf(transfer.target());
         }
         List<Member> own = Shapes.structOf(table.schema()).members();
@@ -70,7 +70,7 @@ public final class ExistingTargets {
         }
         if (values.isPresent()) {
             result = guessed ? values.get().settled(table, result, twins) : result;
-            values.get().tellOfZone(result, twins);
+            values.get().check(result, twins);
             if (exists && !given.has("compare")) {
                 values.get().tellOfSpellings(result, twins);
             }

@@ -1,4 +1,5 @@
 package io.rondo.cli.copy;
+import java.time.Instant;
 
 import io.rondo.base.error.Finding;
 import io.rondo.base.log.Warnings;
@@ -60,7 +61,7 @@ final class Mirror {
         }
         if (table.key().isEmpty()
                 || table.key().stream().map(table.schema()::typeOf).anyMatch(UNFIT_KEYS::contains)
-                || (copy.isPresent() && (!hasKeyOf(table, copy.get()) || outgrowsCopy(table, name)))) {
+                || (copy.isPresent() && (!hasKeyOf(table, copy.get()) || shiftsKey(table, copy.get()) || outgrowsCopy(table, name)))) {
             return new Transfer(table, name, Action.REPLACE);
         }
         Optional<String> cursor = trustedCursor(table);
@@ -83,6 +84,16 @@ final class Mirror {
         var pair = new TablePair(table, Optional.of(Comparison.withSpellings(given, table, copy)));
         return table.key().stream()
                 .anyMatch(name -> pair.spellingOf(pair.columns().get(name)).isPresent());
+    }
+
+    /** Keys that are read from the copy would be given their zone a second time. */
+    private boolean shiftsKey(Table table, Table copy) {
+        Map<String, String> names = new TablePair(table, Optional.of(copy)).columns();
+        return given.shiftsTimes()
+                && table.key().stream()
+                        .anyMatch(name -> names.containsKey(name)
+                                && table.schema().typeOf(name) != Instant.class
+                                && copy.schema().typeOf(names.get(name)) == Instant.class);
     }
 
     private Optional<String> trustedCursor(Table table) throws Exception {

@@ -1,6 +1,5 @@
 package io.rondo.cli.copy;
 
-import io.rondo.base.log.Warnings;
 import io.rondo.base.text.ShellWords;
 import io.rondo.command.Command.UsageException;
 import io.rondo.formats.csv.CsvOptions;
@@ -8,7 +7,6 @@ import io.rondo.formats.json.EmbeddedJson;
 import io.rondo.formats.preview.Examples;
 import io.rondo.formats.preview.FileFormat;
 import io.rondo.formats.row.Losses;
-import io.rondo.formats.row.StoredValues;
 import io.rondo.formats.row.TargetForm;
 import io.rondo.formats.shape.Shape;
 import io.rondo.formats.shape.Shape.Member;
@@ -44,10 +42,10 @@ final class OpenValues {
 
     private static final Scalar TEXT = new Scalar(String.class);
 
-    /** Words and digests have the letters of Base64 too. */
-    private static final Pattern PLAIN = Pattern.compile("[A-Z]?[a-z]*|(?:[0-9a-f]{8})+|(?:[0-9A-F]{8})+");
+    private static final Pattern HEXADECIMAL = Pattern.compile("0x\\p{XDigit}*");
 
-    private static final Pattern HEXADECIMAL = Pattern.compile("0x\\p{XDigit}*|[xX]'\\p{XDigit}*'");
+    /** A digest has the letters of Base64 too, which hardly ever makes so many of them in a row. */
+    private static final Pattern DIGEST = Pattern.compile("(?=.*\\d)(?:[0-9a-f]{16,}|[0-9A-F]{16,})");
 
     /** JSON has escapes of its own. */
     private static final Pattern ESCAPE = Pattern.compile("^(?![{\\[\"])[^\\\\]*+\\\\[tnr0\\\\]");
@@ -64,11 +62,11 @@ final class OpenValues {
     private final List<String> assumptions = new ArrayList<>();
     private final EmbeddedJson json = new EmbeddedJson();
 
-    /** Null until the database is asked; empty for UTC. */
-    private String zone;
+    private final TargetZone zone;
 
     /** @param files empty if the source is a database or a catalog */
-    OpenValues(CopyArguments given, Tables target, Optional<FileTable.Found> files) {
+    OpenValues(CopyArguments given, Tables target, Optional<FileTable.Found> files, TargetZone zone) {
+        this.zone = zone;
         this.given = given;
         this.target = target;
         this.examples = files.map(FileTable.Found::examples).orElseGet(Examples::new);
@@ -97,15 +95,12 @@ final class OpenValues {
             String name = column.name();
             Shape guess = guesses.get(i).shape();
             Optional<Shape> wanted = Optional.ofNullable(twins.get(name)).map(Member::shape);
-            Optional<Shape> shape = declared.contains(name) ? Optional.empty() : asText(name, guess, wanted);
+            Optional<Shape> shape = declared.contains(name) ? Optional.empty() : wanted.filter(OpenValues::isBinary).isPresent() ? asBytes(name, guess, wanted.get()) : asText(name, guess, wanted);
             if (shape.isPresent()) {
                 members.set(i, new Member(name, shape.get(), column.optional()));
             }
             if (shape.equals(Optional.of(DOCUMENT))) {
                 target.documentType().ifPresent(type -> newTypes.put(name, type));
-            }
-            if (wanted.isPresent() && isBinary(wanted.get()) && !declared.contains(name)) {
-                tellOfBytes(name);
             }
         }
         return typed.withSchema(Shapes.withMembers(typed.schema(), members)).withDeclaredTypes(newTypes);
@@ -117,7 +112,7 @@ final class OpenValues {
             if (wanted.equals(Optional.of(DOCUMENT))) {
                 return ofJson && hasOwnStrings(name) ? Optional.of(DOCUMENT) : Optional.empty();
             }
-            return guess.equals(TEXT) && wanted.isPresent() && isLeftToSink(name, wanted.get())
+            return !TargetTypes.hasDate(guess) && wanted.isPresent() && isLeftToSink(name, guess, wanted.get())
                     ? Optional.of(TIME)
                     : Optional.empty();
         }
@@ -126,6 +121,8 @@ final class OpenValues {
                 .orElse(element instanceof Scalar && given.to().startsWith("jdbc:postgresql:"));
         if (!isArray) {
             return Optional.of(DOCUMENT);
+        } else if (element instanceof Scalar && !TargetTypes.hasDate(element) && wanted.filter(this::shifts).isPresent()) {
+            return Optional.of(new Shape.ListOf(TIME));
         }
         return guess instanceof Shape.ListOf && (element instanceof Shape.Struct || element instanceof Shape.MapOf)
                 ? Optional.of(new Shape.ListOf(DOCUMENT))
@@ -149,14 +146,19 @@ final class OpenValues {
         return false;
     }
 
-    /** A sink knows the zone of {@code --time-zone}, and gives the server the times that Rondo cannot read. */
-    private boolean isLeftToSink(String name, Shape wanted) throws Exception {
+    /** A sink gives times their zone, and gives the server those that Rondo cannot read. */
+    private boolean isLeftToSink(String name, Shape guess, Shape wanted) throws Exception {
         if (!TargetTypes.hasDate(wanted) || !given.hasServer()) {
             return false;
         }
-        return (is(wanted, Instant.class) && given.has("time-zone"))
-                || (examples.isPartial() && examples.of(name).isEmpty())
-                || target.readsOtherTime(examples.textsOf(name));
+        return shifts(wanted)
+                || (guess.equals(TEXT)
+                        && ((examples.isPartial() && examples.of(name).isEmpty())
+                                || target.readsOtherTime(examples.textsOf(name))));
+    }
+
+    private boolean shifts(Shape wanted) {
+        return given.shiftsTimes() && is(elementOf(wanted), Instant.class);
     }
 
     /** Names the columns of an existing table in which the file's spelling may not mean what the table will hold. */
@@ -218,91 +220,66 @@ final class OpenValues {
         }
     }
 
-    private void tellOfBytes(String name) {
+    /** Empty for the text of an array as PostgreSQL prints it, which the server reads. */
+    private Optional<Shape> asBytes(String name, Shape guess, Shape wanted) {
         List<String> texts = elementsOf(name)
                 .map(Object::toString)
-                .filter(text -> !text.isEmpty() && StoredValues.hex(text).isEmpty())
+                .filter(text -> !text.isEmpty())
                 .toList();
-        String fact = "The text of the column " + name + " is stored in a binary column as it is written";
-        String option = "--type " + ShellWords.quoted(name + "=byte[]");
-        String accept = " To keep the text, give --type " + ShellWords.quoted(name + "=String") + ".";
-        if (texts.isEmpty()) {
-            if (examples.isPartial() && examples.of(name).isEmpty()) {
-                assumptions.add(fact + ", unless it is like \\x01ff. If it is Base64, give " + option + ".");
-            }
-        } else if (texts.stream().allMatch(HEXADECIMAL.asMatchPredicate())) {
-            Warnings.give(fact + ", but looks like hexadecimal digits. Write bytes as \\x01ff." + accept);
-        } else if (texts.stream().allMatch(OpenValues::isBase64)
-                && !texts.stream().allMatch(PLAIN.asMatchPredicate())) {
-            Warnings.give(fact + ", but looks like Base64. To decode it, give " + option + "." + accept);
-        } else {
-            assumptions.add(fact + ". For other bytes, write them as \\x01ff, or in Base64 with " + option + ".");
+        if (!texts.isEmpty() && texts.stream().allMatch(DIGEST.asMatchPredicate())) {
+            throw new UsageException(
+                    "The values of " + name + " may be hexadecimal digits or Base64, and their column is binary. For digits,"
+                            + " write \\x before each value. For Base64, give --type " + ShellWords.quoted(name + "=byte[]")
+                            + ". To store the text itself, give --type " + ShellWords.quoted(name + "=String") + ".",
+                    null);
         }
-    }
-
-    private static boolean isBase64(String text) {
-        try {
-            return Base64.getEncoder()
-                    .encodeToString(Base64.getDecoder().decode(text))
-                    .equals(text);
-        } catch (IllegalArgumentException e) {
-            return false;
+        boolean isHex = !texts.isEmpty() && texts.stream().allMatch(HEXADECIMAL.asMatchPredicate());
+        Shape bytes = new Scalar(byte[].class, isHex ? TargetForm.HEX_BYTES : TargetForm.BYTES, 0, 0);
+        if (wanted instanceof Scalar) {
+            return Optional.of(bytes);
         }
+        return guess instanceof Scalar && texts.stream().noneMatch(text -> text.startsWith("["))
+                ? Optional.empty()
+                : Optional.of(new Shape.ListOf(bytes));
     }
 
-    /** Whether a column of the source has a type of times without a zone, and the database is not in UTC. */
-    boolean mayShift(Table source) throws Exception {
-        return given.hasServer()
-                && !given.has("time-zone")
-                && Shapes.structOf(source.schema()).members().stream().anyMatch(column -> isLocal(column.shape()))
-                && !zone().isEmpty();
+    /** Whether {@link #check} needs the target's types, although those of the source are no guess. */
+    boolean dependsOnTarget(Table source) {
+        return Shapes.structOf(source.schema()).members().stream()
+                .map(Member::shape)
+                .anyMatch(shape -> (given.timeZone().isEmpty() && isLocal(shape)) || mayBeLargeObject(shape));
     }
 
-    /** Names the columns in which times without a zone get one. */
-    void tellOfZone(Table source, Map<String, Member> twins) throws Exception {
+    private boolean mayBeLargeObject(Shape shape) {
+        return is(shape, byte[].class) && given.from().startsWith("jdbc:postgresql:") && given.hasServer();
+    }
+
+    /** Refuses the columns whose values would not arrive as they were meant. */
+    void check(Table source, Map<String, Member> twins) {
         for (Member column : Shapes.structOf(source.schema()).members()) {
-            if (twins.containsKey(column.name())
-                    && twins.get(column.name()).shape() instanceof Shape.ListOf wanted
-                    && is(wanted.element(), Instant.class)) {
-                tellOfZoneInArray(column);
-            }
-        }
-        List<Member> local = Shapes.structOf(source.schema()).members().stream()
-                .filter(column -> twins.containsKey(column.name())
-                        && is(twins.get(column.name()).shape(), Instant.class)
-                        && (isLocal(column.shape()) || hasLocalText(column.name())))
-                .toList();
-        for (Member column : local) {
-            if (given.has("time-zone") && !isLocal(column.shape()) && !is(column.shape(), String.class)) {
+            String name = column.name();
+            Shape own = column.shape();
+            boolean isPresent = twins.containsKey(name);
+            Shape wanted = isPresent ? twins.get(name).shape() : own;
+            if (mayBeLargeObject(own) && is(wanted, Long.class)) {
                 throw new UsageException(
-                        "The type of " + column.name()
-                                + " reads times without a zone as UTC. For --time-zone, give it the type LocalDateTime.",
+                        "The column " + name + " of " + source.name() + " has bytes or large objects, and that of its target has numbers."
+                                + " Give the target's column a binary type. To copy only the numbers of large objects, give --type "
+                                + ShellWords.quoted(name + "=Long") + ".",
                         null);
             }
-        }
-        if (!local.isEmpty() && !given.has("time-zone") && !zone().isEmpty()) {
-            assumptions.add("The times in "
-                    + String.join(", ", local.stream().map(Member::name).toList()) + " of " + source.name()
-                    + " have no zone, and are taken as UTC, although the database's zone is " + zone
-                    + ". To name their zone, give --time-zone "
-                    + (CopyArguments.zone(zone).isPresent()
-                            ? ShellWords.quoted(zone)
-                            : "with one such as Europe/Berlin")
-                    + ".");
-        }
-    }
-
-    private void tellOfZoneInArray(Member column) throws Exception {
-        if (!hasLocalText(column.name()) && !(column.shape() instanceof Shape.ListOf list && isLocal(list.element()))) {
-            return;
-        }
-        String fact = "The times in the arrays of " + column.name() + " have no zone";
-        if (given.has("time-zone")) {
-            throw new UsageException(
-                    fact + ", and --time-zone does not apply to arrays. Write each with its offset.", null);
-        } else if (!zone().isEmpty()) {
-            assumptions.add(fact + ", and are taken as UTC, although the database's zone is " + zone
-                    + ". Write each with its offset.");
+            // A new column for instants has a zone only in PostgreSQL.
+            boolean getsZone = shifts(wanted) && (isPresent || given.to().startsWith("jdbc:postgresql:"));
+            if (getsZone && (isLocal(own) || hasLocalText(name))) {
+                zone.require(name, source.name());
+                if (!isLocal(own) && !is(elementOf(own), String.class)) {
+                    throw new UsageException(
+                            "The type of " + name + " reads times without a zone as UTC, and not in "
+                                    + given.timeZone().orElseThrow()
+                                    + ". Give it the type LocalDateTime, or give --time-zone UTC.",
+                            null);
+                }
+            }
         }
     }
 
@@ -320,19 +297,17 @@ final class OpenValues {
                         && !Losses.hasZone(text));
     }
 
-    private String zone() throws Exception {
-        if (zone == null) {
-            zone = target.timeZone().orElse("");
-        }
-        return zone;
-    }
-
-    private static boolean isLocal(Shape shape) {
-        return is(shape, LocalDateTime.class) || is(shape, LocalDate.class);
+    static boolean isLocal(Shape shape) {
+        return is(elementOf(shape), LocalDateTime.class) || is(elementOf(shape), LocalDate.class);
     }
 
     static boolean isBinary(Shape shape) {
-        return is(shape instanceof Shape.ListOf list ? list.element() : shape, byte[].class);
+        return is(elementOf(shape), byte[].class);
+    }
+
+    /** That of a list's elements, or else the shape itself. */
+    static Shape elementOf(Shape shape) {
+        return shape instanceof Shape.ListOf list ? list.element() : shape;
     }
 
     static boolean is(Shape shape, Class<?> type) {

@@ -54,9 +54,8 @@ final class SourceTables {
         this.given = given;
     }
 
-    /** For the tables that were found. */
-    OpenValues valuesFor(Tables database) {
-        return new OpenValues(given, database, files);
+    Optional<FileTable.Found> files() {
+        return files;
     }
 
     /** @param notes gets the remarks on columns that are left as text, for {@link #tell} */
@@ -66,7 +65,7 @@ final class SourceTables {
                 source.isPresent()
                         ? source.get().describe(chosen(source.get().names()))
                         : List.of(ofFiles(settings, notes)));
-        if (!given.from().startsWith(Location.JDBC)
+        if (!given.from().matches("(?s)jdbc:(postgresql|mariadb|mysql|sqlite):.*")
                 && (Location.isAddress(given.to()) || !FileTarget.of(given).keepsNanos())) {
             tables.replaceAll(table -> table.withSchema(Shapes.lossless(table.schema(), WITH_NANOS::contains)));
         }

@@ -1,4 +1,5 @@
 package io.rondo.cli.copy;
+import java.time.ZoneId;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.config.SettingKey;
@@ -34,7 +35,9 @@ public final class Survey {
 
     private static final long ONE_SPLIT = 1L << 40;
 
-    private final CopyArguments given;
+    /** Gains the zone of the target. */
+    private CopyArguments given;
+
     private final Optional<Tables> target;
     private final SourceTables source;
     private final boolean hasRejects;
@@ -62,9 +65,15 @@ public final class Survey {
      * @param isIdle whether an inbox is empty. Its job is planned all the same, to finish dead runs, but has no true columns.
      * @param position empty unless the copy is a mirror
      * @param assumptions notices on how values are read. They may concern a copy that is right, so a quiet one omits them.
+     * @param zone that of the times without one; empty if it is in doubt
      */
     public record Result(
-            List<Transfer> transfers, boolean isIdle, Optional<MirrorPosition> position, List<String> assumptions) {
+            List<Transfer> transfers, boolean isIdle, Optional<MirrorPosition> position, List<String> assumptions, Optional<ZoneId> zone) {
+        /** The arguments for the job, whose tasks do not ask for the zone again. */
+        public CopyArguments settled(CopyArguments given) {
+            return given.inZone(zone);
+        }
+
         /** Those that the job needs besides the user's. */
         public Map<String, String> settings(CopyArguments given) {
             if (isIdle) {
@@ -111,7 +120,7 @@ public final class Survey {
         notes.forEach(note -> source.tell(note, survey::isTyped));
         orRefuse("input-unreadable", unreadable, () -> survey.noticesOfSource(transfers))
                 .forEach(Warnings::notice);
-        return new Result(transfers, isIdle, survey.mirror.map(Mirror::position), survey.assumptions);
+        return new Result(transfers, isIdle, survey.mirror.map(Mirror::position), survey.assumptions, survey.given.timeZone());
     }
 
     private boolean isTyped(String path) {
@@ -164,12 +173,15 @@ public final class Survey {
                     null);
         }
         present = target.isPresent() ? target.get().names() : List.of();
+        var zone = TargetZone.of(
+                given, tables.stream().map(this::targetOf).filter(present::contains).toList());
+        given = given.inZone(zone.zone());
         if (given.mirrors()) {
             mirror = Optional.of(new Mirror(given, hasRejects, spareStages));
         }
         Map<String, String> sources = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         Optional<OpenValues> values =
-                target.filter(any -> given.to().startsWith(Location.JDBC)).map(source::valuesFor);
+                target.filter(any -> given.to().startsWith(Location.JDBC)).map(database -> new OpenValues(given, database, source.files(), zone));
         List<Transfer> transfers = new ArrayList<>();
         for (Table table : tables) {
             String name = targetOf(table);

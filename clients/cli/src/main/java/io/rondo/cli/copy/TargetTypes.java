@@ -1,4 +1,5 @@
 package io.rondo.cli.copy;
+import java.time.LocalTime;
 
 import io.rondo.cli.copy.Transfer.Action;
 import io.rondo.formats.row.TargetForm;
@@ -76,9 +77,7 @@ record TargetTypes(String to, Action action) {
         if (wanted == String.class) {
             return isSqlite() && guess == BigDecimal.class; // for which it gets a column of TEXT
         } else if (guess == String.class) {
-            // Released appends rely on the server's further spellings of booleans, UUIDs and times of day.
-            return wanted == byte[].class
-                    || (keepsColumns() && !isSqlite() && !isNumber(wanted) && !WITH_DATE.contains(wanted));
+            return wanted == LocalTime.class && keepsColumns() && !isSqlite(); // a server's TIME also holds 24:00:00
         }
         // SQLite's times may be numbers since 1970.
         return !isNumber(guess) || !(isNumber(wanted) || (WITH_DATE.contains(wanted) && !isSqlite()));

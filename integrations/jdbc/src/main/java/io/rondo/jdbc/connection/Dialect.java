@@ -1,4 +1,6 @@
 package io.rondo.jdbc.connection;
+import java.time.Instant;
+import java.util.List;
 
 import io.rondo.api.IllegalPlan;
 import java.sql.SQLException;
@@ -109,5 +111,10 @@ public interface Dialect {
     /** The name of the {@linkplain SessionZone#USER user's zone}, unless its clocks show UTC both now and in half a year. */
     default Optional<String> zoneUnlessUtc(Session session) throws SQLException {
         return Optional.empty();
+    }
+
+    /** The seconds by which that zone is ahead of UTC at each of these times. */
+    default List<Integer> offsetsAt(Session session, List<Instant> times) throws SQLException {
+        return times.stream().map(any -> 0).toList();
     }
 }

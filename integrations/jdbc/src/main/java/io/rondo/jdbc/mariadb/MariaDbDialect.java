@@ -1,4 +1,9 @@
 package io.rondo.jdbc.mariadb;
+import io.rondo.formats.row.BadValue;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.planned.io.ConnectorRefusal;
@@ -154,6 +159,27 @@ public final class MariaDbDialect implements Writing, Reading.Provider {
     @Override
     public Optional<String> zoneUnlessUtc(Session session) throws SQLException {
         return session.texts(UNLESS_UTC).stream().findFirst();
+    }
+
+    @Override
+    public List<Integer> offsetsAt(Session session, List<Instant> times) throws SQLException {
+        String all = IntStream.range(0, times.size())
+                .mapToObj(i -> "SELECT " + i + " AS n, TIMESTAMP('1970-01-01') + INTERVAL "
+                        + times.get(i).getEpochSecond() + " SECOND AS t")
+                .collect(Collectors.joining(" UNION ALL "));
+        return session.query(
+                row -> row.getInt(1),
+                "SELECT TIMESTAMPDIFF(SECOND, t, CONVERT_TZ(t, '+00:00', @@global.time_zone)) FROM (" + all
+                        + ") times ORDER BY n");
+    }
+
+    /** The server takes the first of a repeated hour, and in its default mode refuses a skipped one. */
+    @Override
+    public ZonedDateTime inZone(LocalDateTime time, ZoneId zone) {
+        if (zone.getRules().getValidOffsets(time).isEmpty()) {
+            throw new BadValue(time + " does not exist in " + zone + ", whose clocks skip that time");
+        }
+        return time.atZone(zone);
     }
 
     @Override

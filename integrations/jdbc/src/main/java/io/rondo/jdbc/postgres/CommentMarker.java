@@ -16,6 +16,10 @@ final class CommentMarker extends Marker {
     private static final long WEEK_SECONDS = 7 * 24 * 3600;
     private static final String NOW = "extract(epoch FROM now())::bigint";
 
+    static final String UNENDED = of(Field.ENDED) + " IS NULL AND " + of(Field.STATE) + " <> '" + NOTE + "'";
+    static final String EARLIER = of(Field.ENDED) + " IS NOT NULL AND " + of(Field.RECEIPTS) + " IS NULL AND "
+            + of(Field.STATE) + " = '" + PUBLISHED + "'";
+
     private final PostgresServer server;
     private final List<String> targets;
 
@@ -77,7 +81,7 @@ final class CommentMarker extends Marker {
 
     @Override
     public void end() throws SQLException {
-        setReceipts(List.of());
+        setReceipts(List.of(END));
         server.run(statement(Field.ENDED, Long.toString(server.number("SELECT " + NOW))));
     }
 
@@ -86,7 +90,7 @@ final class CommentMarker extends Marker {
         List<List<String>> views = server.rows("SELECT oid::regclass, col_description(oid, "
                 + (Field.ENDED.ordinal() + 1) + "), " + NOW + " FROM pg_class WHERE relkind = 'v'"
                 + " AND relname ~ '^rondo_[0-9a-f]{32}_commit$' AND " + server.schemas.isAtHand(targets)
-                + " AND pg_has_role(relowner, 'USAGE')");
+                + " AND pg_has_role(relowner, 'USAGE') AND NOT (" + EARLIER + ")");
         for (List<String> old : views) {
             if (old.get(1) != null && Long.parseLong(old.get(1)) < Long.parseLong(old.get(2)) - WEEK_SECONDS) {
                 server.run("DROP VIEW IF EXISTS " + old.get(0));
@@ -117,13 +121,15 @@ final class CommentMarker extends Marker {
                 OF_JOB + prefix + "%");
     }
 
-    /** As {@link TableMarker#unended}. */
-    static List<List<String>> unended(PostgresServer server, List<String> targets) throws SQLException {
+    /** The id and the job of each marker that meets a condition. */
+    static List<List<String>> where(String condition, PostgresServer server, List<String> targets) throws SQLException {
         return server.rows("SELECT replace(relname, '_commit', ''), substr(obj_description(oid, 'pg_class'), "
                 + (OF_JOB.length() + 1)
                 + ") FROM pg_class WHERE relkind = 'v' AND " + server.schemas.isAtHand(targets)
-                + " AND obj_description(oid, 'pg_class') LIKE '" + OF_JOB + "%' AND col_description(oid, "
-                + (Field.ENDED.ordinal() + 1)
-                + ") IS NULL AND col_description(oid, " + (Field.STATE.ordinal() + 1) + ") <> '" + NOTE + "'");
+                + " AND obj_description(oid, 'pg_class') LIKE '" + OF_JOB + "%' AND " + condition);
+    }
+
+    private static String of(Field field) {
+        return "col_description(oid, " + (field.ordinal() + 1) + ")";
     }
 }

@@ -1,4 +1,5 @@
 package io.rondo.jdbc.postgres;
+import io.rondo.jdbc.read.SourceColumn;
 
 import io.rondo.formats.shape.Shape;
 import io.rondo.formats.table.Schema;
@@ -55,12 +56,6 @@ final class PostgresCatalog extends Catalog {
                     + "NOT attisdropped AND ";
 
     private static final List<Check> CHECKS = List.of(
-            new Check(
-                    Role.SOURCE,
-                    "SELECT relname, attname FROM pg_attribute JOIN pg_class c ON c.oid = attrelid"
-                            + " JOIN pg_type t ON t.oid = atttypid" + IN_SCHEMA
-                            + "attnum > 0 AND NOT attisdropped AND CAST('oid' AS regtype) IN (t.oid, typbasetype)",
-                    "The copy has only the numbers of large objects, and not their contents: %s. That does not apply to a column for which --type 'COLUMN=byte[]' fetches the contents."),
             new Check(
                     Role.TARGET,
                     "SELECT relname, tgname FROM pg_trigger JOIN pg_class c ON c.oid = tgrelid" + IN_SCHEMA
@@ -188,13 +183,17 @@ final class PostgresCatalog extends Catalog {
         Map<String, DeclaredType> types = new HashMap<>();
         PostgresServer.columns(table.session(), table.sql())
                 .forEach((name, type) -> types.put(name, DeclaredType.of(type.toString())));
+        types.values().removeIf(DeclaredType.of("oid")::equals); // a copy has the contents of large objects
         return types;
     }
 
-    /** Only the server knows how its locale writes money, so such a column demands no type. */
+    /** Only the server knows how its locale writes money, so such a column demands no type. An oid is written as a number. */
     @Override
     public Schema demandedTypes(Relation table) throws SQLException {
         Schema all = schemaOf(table);
+        for (SourceColumn column : table.columns()) {
+            all = column.typeName().equals("oid") ? all.with(column.name(), Long.class) : all;
+        }
         List<String> typed = new ArrayList<>(all.names());
         typed.removeAll(ask(
                 table,
@@ -206,6 +205,9 @@ final class PostgresCatalog extends Catalog {
     protected Shape shapeOf(ResultSetMetaData columns, int index) throws SQLException {
         boolean array = columns.getColumnType(index) == Types.ARRAY;
         String name = columns.getColumnTypeName(index).substring(array ? 1 : 0);
+        if (name.equals("oid") && !array) { // also a domain such as lo
+            return new Shape.Scalar(byte[].class);
+        }
         Shape element = name.equals("numeric") ? decimal(columns, index) : new Shape.Scalar(classOf(name));
         return array ? new Shape.ListOf(element) : element;
     }

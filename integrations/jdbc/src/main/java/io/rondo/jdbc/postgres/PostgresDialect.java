@@ -1,4 +1,6 @@
 package io.rondo.jdbc.postgres;
+import java.time.Instant;
+import java.util.List;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.planned.io.RunLedger;
@@ -151,6 +153,11 @@ public final class PostgresDialect implements Writing, Reading.Provider {
     @Override
     public Optional<String> zoneUnlessUtc(Session session) throws SQLException {
         return PostgresZones.unlessUtc(session);
+    }
+
+    @Override
+    public List<Integer> offsetsAt(Session session, List<Instant> times) throws SQLException {
+        return PostgresZones.offsetsAt(session, times);
     }
 
     @Override

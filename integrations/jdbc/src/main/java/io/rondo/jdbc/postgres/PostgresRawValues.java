@@ -1,4 +1,7 @@
 package io.rondo.jdbc.postgres;
+import io.rondo.engine.recorded.Advice;
+import io.rondo.formats.row.StoredValues;
+import io.rondo.formats.row.BadValue;
 
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ScalarType;
@@ -18,6 +21,13 @@ import java.util.Optional;
 final class PostgresRawValues extends RawValues {
     static final RawValues INSTANCE = new PostgresRawValues();
 
+    private static final String LARGE_OBJECT = "large object";
+
+    /** The bare number if there is no such object, for which lo_get would end the whole query. */
+    private static final String CONTENTS = """
+            (CASE WHEN EXISTS (SELECT FROM pg_catalog.pg_largeobject_metadata rondo_objects (rondo_object) WHERE rondo_object = %1$s) \
+            THEN lo_get(%1$s)::text ELSE %1$s::text END)""";
+
     private PostgresRawValues() {}
 
     /** The server's locale decides how money is printed. */
@@ -36,7 +46,7 @@ final class PostgresRawValues extends RawValues {
     protected SourceColumn readAs(SourceColumn column, ColumnType wanted) {
         boolean bytes = wanted instanceof ScalarType scalar && scalar.kind() == ScalarType.Kind.BYTES;
         return bytes && column.typeName().equals("oid")
-                ? new SourceColumn(this, column.name(), "lo_get(" + column.sql() + ")", "bytea", Types.BINARY, 0)
+                ? new SourceColumn(this, column.name(), CONTENTS.formatted(column.sql()), LARGE_OBJECT, Types.OTHER, 0)
                 : column;
     }
 
@@ -53,6 +63,12 @@ final class PostgresRawValues extends RawValues {
 
     @Override
     protected Object ofText(SourceColumn column, String text, String typeName, ScalarType wanted) {
+        if (typeName.equals(LARGE_OBJECT)) {
+            var advice = new Advice("declare it as Long", "give --type COLUMN=Long");
+            return StoredValues.hex(text)
+                    .orElseThrow(() -> advice.on(
+                            new BadValue("the oid " + text + " names no large object. To read the numbers, " + advice)));
+        }
         return PostgresTexts.value(text, typeName, wanted);
     }
 
@@ -73,7 +89,7 @@ final class PostgresRawValues extends RawValues {
      * operator {@code ?} in the user's query for one too.
      */
     @Override
-    protected Clause value(String bound) {
+    protected Clause value(SourceColumn column, String bound) {
         return Clause.of("E'" + Clause.textOf(bound).replace("\\", "\\\\").replace("'", "''") + "'");
     }
 

@@ -514,7 +514,14 @@ final class PostgresServer extends Server {
     @Override
     public List<List<String>> unendedMarkers(List<String> targets) throws SQLException {
         List<List<String>> markers = new ArrayList<>(super.unendedMarkers(targets));
-        markers.addAll(CommentMarker.unended(this, targets));
+        markers.addAll(CommentMarker.where(CommentMarker.UNENDED, this, targets));
+        return markers;
+    }
+
+    @Override
+    public List<List<String>> earlierMarkers(List<String> targets) throws SQLException {
+        List<List<String>> markers = new ArrayList<>(super.earlierMarkers(targets));
+        markers.addAll(CommentMarker.where(CommentMarker.EARLIER, this, targets));
         return markers;
     }
 

@@ -130,6 +130,7 @@ final class PostgresValues {
             case "time" -> value -> time(value, digits, zoned, column);
             case "interval" -> value -> value instanceof Duration span ? interval(span, digits, column) : text(value);
             case "character" -> value -> withoutNul(ExactValues.limitedText(value, column));
+            case "oid" -> value -> value instanceof byte[] ? ExactValues.whole(value, column) : text(value);
             case "name" -> value -> cutText(value, MAX_NAME_BYTES, column);
             case "\"char\"" -> value -> cutText(value, 1, column);
             default -> PostgresValues::text;

@@ -1,4 +1,6 @@
 package io.rondo.jdbc.postgres;
+import java.util.stream.Collectors;
+import java.time.Duration;
 
 import io.rondo.jdbc.connection.Session;
 import io.rondo.jdbc.connection.SessionZone;
@@ -27,9 +29,11 @@ final class PostgresZones {
               AND (SELECT source FROM pg_settings WHERE name = 'log_timezone') <> 'command line'
             ORDER BY seqno DESC""";
 
-    private static final String UNLESS_UTC = """
-            SELECT z FROM CAST(? AS text) z, unnest(ARRAY[now(), now() + interval '6 months']) t
-            WHERE t AT TIME ZONE z <> t AT TIME ZONE 'UTC'""";
+    /** AT TIME ZONE would read some names otherwise than the setting does, such as CET and a number of hours. */
+    private static final String OFFSETS = """
+            SELECT CAST(extract(timezone FROM to_timestamp(CAST(t AS bigint))) AS int)
+            FROM unnest(string_to_array(?, ' ')) WITH ORDINALITY times (t, n)
+            WHERE (SELECT set_config('TimeZone', ?, true)) IS NOT NULL ORDER BY n""";
 
     /** The zone holds for this statement alone. */
     private static final String EPOCH_SECONDS = "SELECT set_config('TimeZone', 'UTC', true),"
@@ -46,8 +50,18 @@ final class PostgresZones {
     }
 
     static Optional<String> unlessUtc(Session session) throws SQLException {
-        return session.texts(UNLESS_UTC, nameOf(session, SessionZone.USER)).stream()
-                .findFirst();
+        Instant now = Instant.now();
+        return offsetsAt(session, List.of(now, now.plus(Duration.ofDays(183)))).equals(List.of(0, 0))
+                ? Optional.empty()
+                : Optional.of(nameOf(session, SessionZone.USER));
+    }
+
+    static List<Integer> offsetsAt(Session session, List<Instant> times) throws SQLException {
+        return session.query(
+                row -> row.getInt(1),
+                OFFSETS,
+                times.stream().map(time -> Long.toString(time.getEpochSecond())).collect(Collectors.joining(" ")),
+                nameOf(session, SessionZone.USER));
     }
 
     /** The driver replaces the server's zone with the JVM's. The log's is the last resort, as initdb sets both alike. */

@@ -17,7 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/** How one kind of database gives the raw values of a {@link SourceColumn}, and compares them. This class suits any driver. Immutable. */
+/** How one kind of database gives the raw values of a {@link SourceColumn}, and compares them. Immutable. */
 public class RawValues {
     /** @param values a list, whose elements are texts, nulls, or the lists of a further dimension */
     public record Elements(Object values, String typeName) {}
@@ -130,7 +130,7 @@ public class RawValues {
     }
 
     /** A bound as a part of a condition. */
-    protected Clause value(String bound) {
+    protected Clause value(SourceColumn column, String bound) {
         return new Clause("?", List.of(bound));
     }
 

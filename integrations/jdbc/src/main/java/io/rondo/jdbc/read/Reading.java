@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 
 /** How one kind of database is queried. This class itself keeps to standard SQL, which any driver may read. Immutable. */
 public class Reading {
-    private static final Reading STANDARD = new Reading(new Catalog(), new RawValues());
+    public static final Reading STANDARD = new Reading(new StandardCatalog(), new StandardValues());
+    public static final Reading DUCKDB = new Reading(new StandardCatalog(), new DuckDbValues());
 
     /** A {@link Dialect} that has its own. */
     public interface Provider {
@@ -49,7 +50,7 @@ public class Reading {
 
     /** Whether queries may use LIMIT and window functions, as those of all known databases may. */
     final boolean hasLimitAndWindows() {
-        return this != STANDARD;
+        return getClass() != Reading.class;
     }
 
     /** Whether a comparison of two rows of values uses an index. */
@@ -62,8 +63,9 @@ public class Reading {
         return false;
     }
 
+    /** SQL Server has no MOD, and Oracle no percent sign. */
     public String remainder(String dividend, long divisor) {
-        return "MOD(" + dividend + ", " + divisor + ")";
+        return dividend + " - FLOOR(" + dividend + " / " + divisor + ") * " + divisor;
     }
 
     /** Whether each index ends with the primary key, so that this order needs no sort. */

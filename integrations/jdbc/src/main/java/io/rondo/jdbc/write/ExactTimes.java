@@ -15,7 +15,6 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
@@ -71,36 +70,21 @@ public final class ExactTimes {
         return column.name().equals("timestamp") || column.name().equals("timestamp with time zone");
     }
 
-    /**
-     * Parses a text, and puts a time without a zone into this one. A text that only a server may read stays as it is, unless
-     * the server would guess the order of day and month.
-     */
-    public static Object meant(Object value, ZoneId zone) {
-        Object time = value instanceof String text ? parseAnyForm(text) : value;
-        if (zone.equals(ZoneOffset.UTC)) {
-            return time;
-        } else if (time instanceof LocalDate date && !date.equals(LocalDate.MIN) && !date.equals(LocalDate.MAX)) {
-            return date.atStartOfDay(zone);
-        } else if (time instanceof LocalDateTime local
-                && !local.equals(LocalDateTime.MIN)
-                && !local.equals(LocalDateTime.MAX)) {
-            return local.atZone(zone).withLaterOffsetAtOverlap(); // as PostgreSQL does
-        } else if (time instanceof String text && text.chars().anyMatch(Character::isDigit) && !Losses.hasZone(text)) {
-            throw new BadValue(ExactValues.shown(text) + " cannot be read as a time in " + zone + " without a pattern");
-        }
-        return time;
+    /** Parses a text. One that only a server may read stays as it is, unless the server would guess the order of day and month. */
+    static Object parsed(Object value) {
+        return value instanceof String text ? parseAnyForm(text) : value;
     }
 
     public static boolean mayBeDate(String text) {
         return MAY_BE_DATE.matcher(text).matches();
     }
 
-    /** As {@link #meant}, for the text of a file. An empty one is null, and a server gets none of which it would invent a time. */
-    static Object meantByFile(String text, ZoneId zone, SqlType column) {
+    /** As {@link #parsed}, for the text of a file. An empty one is null, and a server gets none of which it would invent a time. */
+    static Object parsedFromFile(String text, SqlType column) {
         if (text.isBlank()) {
             return null;
         }
-        Object time = meant(text, zone);
+        Object time = parseAnyForm(text);
         if (time instanceof String
                 && !mayBeDate(text)
                 && !INFINITY.matcher(text).matches()) {

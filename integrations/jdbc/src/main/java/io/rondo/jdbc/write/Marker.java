@@ -36,6 +36,9 @@ public abstract class Marker {
 
     public static final String NOTE = "note";
 
+    /** Takes the place of the receipts when a job ends. See {@link EarlierLoads}. */
+    public static final String END = "end";
+
     /** Their names in lower case are those of columns. */
     public enum Field {
         STATE,

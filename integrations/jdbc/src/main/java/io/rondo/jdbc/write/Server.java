@@ -422,7 +422,12 @@ public abstract class Server implements AutoCloseable {
 
     /** The id and the job of each marker whose job has not ended. */
     public List<List<String>> unendedMarkers(List<String> targets) throws SQLException {
-        return TableMarker.unended(this, targets);
+        return TableMarker.where(TableMarker.UNENDED, this, targets);
+    }
+
+    /** The same for the {@link EarlierLoads}. */
+    public List<List<String>> earlierMarkers(List<String> targets) throws SQLException {
+        return TableMarker.where(TableMarker.EARLIER, this, targets);
     }
 
     public abstract TableMarker.Syntax markerSyntax();

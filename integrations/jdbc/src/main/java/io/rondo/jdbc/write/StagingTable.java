@@ -1,4 +1,5 @@
 package io.rondo.jdbc.write;
+import io.rondo.engine.planned.io.RunLedger;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.executed.connector.Connectors;
@@ -38,6 +39,11 @@ public record StagingTable(String name, String table, RowType<?> type, LoadRules
 
     /** The column of a record's component. */
     public record Column(int field, String quoted, SqlType type) {}
+
+    /** A digest keeps the name within PostgreSQL's 63 bytes. */
+    public static String nameOf(String job, String sink) {
+        return "rondo_" + RunLedger.digest(job + " " + sink);
+    }
 
     public static List<String> names(List<Column> columns) {
         return columns.stream().map(Column::quoted).toList();

@@ -25,7 +25,7 @@ public final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSi
             int field, String quoted, SqlType type, boolean inKey, boolean required, UnaryOperator<Object> encoder) {}
 
     /** What the staging table asks of the rows. */
-    private record Layout(List<EncodedColumn> columns, Batch batch, boolean hasRanges) {}
+    private record Layout(List<EncodedColumn> columns, Batch batch, boolean hasRanges, ServerTimes times) {}
 
     private final Link link;
     private final Database database;
@@ -37,7 +37,7 @@ public final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSi
     private final Batch batch;
     private final long attempt;
     private final boolean hasRanges;
-    private final ServerTimes times = new ServerTimes();
+    private final ServerTimes times;
     private long rows;
     private long sentRows;
     private boolean inDoubt;
@@ -46,6 +46,7 @@ public final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSi
         this.link = link;
         this.database = database;
         this.hasRanges = layout.hasRanges();
+        this.times = layout.times();
         this.job = attempt.job();
         this.staging = staging;
         this.type = staging.type();
@@ -60,14 +61,15 @@ public final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSi
         try (Link link = new Link(database)) {
             Layout layout = link.call(session -> {
                 try (Server server = Server.on(session, database.url(), attempt.job(), staging.name())) {
-                    return layout(server, staging);
+                    return layout(server, staging, link);
                 }
             });
             return new StagingWriter<>(link, database, staging, attempt, layout);
         }
     }
 
-    private static Layout layout(Server server, StagingTable staging) throws SQLException {
+    private static Layout layout(Server server, StagingTable staging, Link link) throws SQLException {
+        var times = new ServerTimes();
         List<EncodedColumn> columns = new ArrayList<>();
         List<Integer> key = StagingTable.fields(staging.type(), staging.mode().key());
         List<StagingTable.Column> staged = staging.columns(server);
@@ -80,9 +82,9 @@ public final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSi
                     column.type(),
                     key.contains(column.field()),
                     required.contains(column.quoted()),
-                    staging.mode().loading().encoder(server, staging.table(), column, field.type())));
+                    staging.mode().loading().encoder(server, staging.table(), column, field.type(), text -> times.of(text, link))));
         }
-        return new Layout(columns, server.newBatch(staging.name(), staged), server.hasWidths());
+        return new Layout(columns, server.newBatch(staging.name(), staged), server.hasWidths(), times);
     }
 
     @Override

@@ -379,6 +379,9 @@ public final class TableCommitter implements ReplacingCommitter, ClaimingCommitt
                         }
                     }
                 }
+                for (StagingTable table : tables) {
+                    new EarlierLoads(server, database).settle(table);
+                }
             }
             List<String> kept = new ArrayList<>();
             for (StagingTable table : tables) {

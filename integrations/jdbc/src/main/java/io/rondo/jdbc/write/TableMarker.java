@@ -10,6 +10,11 @@ import java.util.Locale;
 public final class TableMarker extends Marker {
     public static final String TABLE = "rondo_commits";
 
+    static final String UNENDED = "ended IS NULL AND state <> '" + NOTE + "'";
+
+    /** See {@link EarlierLoads}. */
+    static final String EARLIER = "ended IS NOT NULL AND receipts IS NULL AND state = '" + PUBLISHED + "'";
+
     /**
      * @param unlessPresent what ends an insert that another transaction may have made
      * @param forUpdate what ends a query that locks its row; empty if transactions exclude each other
@@ -125,14 +130,14 @@ public final class TableMarker extends Marker {
 
     @Override
     public void end() throws SQLException {
-        session.execute("UPDATE " + table + " SET ended = CURRENT_TIMESTAMP, receipts = NULL WHERE id = ?", id);
+        session.execute("UPDATE " + table + " SET ended = CURRENT_TIMESTAMP, receipts = " + syntax.toReceipts() + " WHERE id = ?", END, id);
     }
 
     /** One by one, since a search that deletes would wait for the rows of jobs that are committing. */
     @Override
     public void removeOld() throws SQLException {
         String weekAgo = syntax.weekAgo();
-        for (String old : session.texts("SELECT id FROM " + table + " WHERE ended < " + weekAgo + " LIMIT 100")) {
+        for (String old : session.texts("SELECT id FROM " + table + " WHERE ended < " + weekAgo + " AND NOT (" + EARLIER + ") LIMIT 100")) {
             session.execute("DELETE FROM " + table + " WHERE id = ? AND ended < " + weekAgo, old);
         }
     }
@@ -153,13 +158,13 @@ public final class TableMarker extends Marker {
                 : String.format(Locale.ROOT, "%s %10s", latest.get(0), latest.get(1));
     }
 
-    /** The id and the job of each marker whose job has not ended. */
-    static List<List<String>> unended(Server server, List<String> targets) throws SQLException {
+    /** The id and the job of each marker that meets a condition. */
+    static List<List<String>> where(String condition, Server server, List<String> targets) throws SQLException {
         List<List<String>> markers = new ArrayList<>();
         for (String table : server.markerTables(targets)) {
             if (server.exists(table)) {
                 markers.addAll(server.rows(
-                        "SELECT id, job FROM " + table + " WHERE ended IS NULL AND state <> '" + NOTE + "'"));
+                        "SELECT id, job FROM " + table + " WHERE " + condition));
             }
         }
         return markers;

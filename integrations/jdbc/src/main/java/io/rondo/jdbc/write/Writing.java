@@ -1,4 +1,7 @@
 package io.rondo.jdbc.write;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 
 import io.rondo.jdbc.connection.Dialect;
 import io.rondo.jdbc.connection.JdbcUrl;
@@ -38,6 +41,11 @@ public interface Writing extends Dialect {
     /** As {@link io.rondo.engine.planned.io.ServerLedger#isReleased}. */
     default boolean isRunReleased(Session session, String name, Duration since) throws SQLException {
         return false;
+    }
+
+    /** What the database's own loader makes of a time without a zone, also in the hours of a clock change. */
+    default ZonedDateTime inZone(LocalDateTime time, ZoneId zone) {
+        return time.atZone(zone).withLaterOffsetAtOverlap();
     }
 
     /** Empty if the database stores a time's text as it is. */

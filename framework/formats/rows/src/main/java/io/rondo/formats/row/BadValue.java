@@ -35,7 +35,9 @@ public final class BadValue extends IllegalArgumentException {
     /** @param refusal what the parser has thrown */
     static BadValue unfit(String text, ScalarType wanted, RuntimeException refusal) {
         String problem = quoted(text) + " cannot be read as " + wanted;
-        if (!wanted.isOfRecord()) {
+        if (refusal instanceof UnfitText unfit && unfit.hasOptions) {
+            return new BadValue(quoted(text) + " " + unfit.getMessage());
+        } else if (!wanted.isOfRecord()) {
             return refusal instanceof UnfitText unfit && unfit.ambiguous
                     ? ambiguous(problem + " without a pattern, since it has several meanings")
                     : new BadValue(problem + (wanted.isLossless() ? " without a change" : ""));

@@ -22,6 +22,8 @@ public final class Losses {
 
     private static final Pattern NO_FRACTION = Pattern.compile(WHOLE + "(\\.0*|(\\.\\d+)?E\\+\\d+)?");
 
+    private static final Pattern LEADING_ZERO = Pattern.compile("\\s*[+-]?0\\d");
+
     private Losses() {}
 
     /** @param value what a parser has made of the text; null for spaces, NA and its kin */
@@ -56,6 +58,11 @@ public final class Losses {
                                         written.stripTrailingZeros().precision()))
                                 .compareTo(written)
                         != 0;
+    }
+
+    /** Whether the text of a number begins as a code does, such as 01067. */
+    public static boolean hasLeadingZero(String text) {
+        return LEADING_ZERO.matcher(text).lookingAt();
     }
 
     /** Formats with types store microseconds. */

@@ -1,4 +1,5 @@
 package io.rondo.formats.row;
+import java.util.Base64;
 
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -15,7 +16,7 @@ import java.util.regex.Pattern;
  * such as {@code yes} or {@code 1,500.00}, but nothing is rounded, and no word becomes null. A schema has the form in the place
  * of a pattern. It serves Rondo's own modules, and is no part of the API.
  *
- * @param asInSql whether leading zeros, offsets and nanoseconds pass too, as they do in a database's sink
+ * @param asInSql whether offsets and nanoseconds pass too, as they do in a database's sink
  * @param infinite whether dates and timestamps may be "infinity" and "-infinity", and decimals also "NaN"
  */
 public record TargetForm(boolean asInSql, boolean infinite) {
@@ -24,6 +25,12 @@ public record TargetForm(boolean asInSql, boolean infinite) {
 
     /** In the place of a String's pattern: the text is a time, which a database's sink reads. */
     public static final String TIME = "<target time>";
+
+    /** In the place of a pattern of bytes: the text is Base64, or like {@code \x01ff} or {@code 0x01ff}. Base64 comes first. */
+    public static final String BYTES = "<target bytes>";
+
+    /** The same, but {@code 0x01} is one byte and not Base64. */
+    public static final String HEX_BYTES = "<target hex>";
 
     private static final String START = "<target";
     private static final Pattern FRACTION_OR_GROUP = Pattern.compile("[+-]?\\d+,\\d{3}");
@@ -58,8 +65,7 @@ public record TargetForm(boolean asInSql, boolean infinite) {
     }
 
     TextParser parser(Class<?> type, TextParser usual) {
-        TextParser plain =
-                !asInSql && Number.class.isAssignableFrom(type) ? DeclaredForms.withoutCodes(type, usual) : usual;
+        TextParser plain = Number.class.isAssignableFrom(type) ? DeclaredForms.withoutCodes(type, usual) : usual;
         return (text, style) -> {
             if (infinite
                     && INFINITIES.containsKey(type)
@@ -71,10 +77,36 @@ public record TargetForm(boolean asInSql, boolean infinite) {
                 boolean isNaN = text.toLowerCase(Locale.ROOT).endsWith("nan");
                 return BigDecimal.valueOf(isNaN ? 0 : text.startsWith("-") ? -1 : 1, SCALE_OF_WORDS);
             }
+            if (Number.class.isAssignableFrom(type) && Losses.hasLeadingZero(text)) {
+                var unused = usual.parse(text, style); // refuses what is no number at all
+                throw UnfitText.withOptions(
+                        "would lose its leading zero. To keep it, make the target's column one of text. To drop it, give --type COLUMN="
+                                + type.getSimpleName());
+            }
             Object value = plain.parse(text, style);
             UnfitText.require(!changes(text, style, value));
             return value;
         };
+    }
+
+    /** Base64 counts only as an encoder writes it, so that few other texts pass for it. */
+    static TextParser ofBytes(boolean hexFirst) {
+        return (text, style) -> {
+            Optional<byte[]> hex = StoredValues.hex(text.startsWith("0x") ? "\\" + text.substring(1) : text);
+            return (hexFirst ? hex.or(() -> base64(text)) : base64(text).or(() -> hex))
+                    .orElseThrow(() -> UnfitText.withOptions(
+                            "is neither Base64 nor like \\x01ff or 0x01ff. To store the text itself, give --type COLUMN=String"));
+        };
+    }
+
+    private static Optional<byte[]> base64(String text) {
+        String joined = text.replace("\n", "").replace("\r", "");
+        try {
+            return Optional.of(Base64.getDecoder().decode(joined))
+                    .filter(bytes -> Base64.getEncoder().encodeToString(bytes).equals(joined));
+        } catch (IllegalArgumentException otherLetters) {
+            return Optional.empty();
+        }
     }
 
     private boolean changes(String text, NumberStyle style, Object value) {

@@ -9,17 +9,25 @@ final class UnfitText extends IllegalArgumentException {
 
     final boolean ambiguous;
 
+    /** Whether the message is a clause on the text for the user of a copy, in the place of advice for an author. */
+    final boolean hasOptions;
+
     UnfitText(String advice) {
-        this(advice, false);
+        this(advice, false, false);
     }
 
-    private UnfitText(String advice, boolean ambiguous) {
+    private UnfitText(String advice, boolean ambiguous, boolean hasOptions) {
         super(advice);
         this.ambiguous = ambiguous;
+        this.hasOptions = hasOptions;
     }
 
     static UnfitText ambiguous(String advice) {
-        return new UnfitText(advice, true);
+        return new UnfitText(advice, true, false);
+    }
+
+    static UnfitText withOptions(String clause) {
+        return new UnfitText(clause, false, true);
     }
 
     static void require(boolean valid) {

@@ -1,4 +1,5 @@
 package io.rondo.formats.table;
+import java.time.ZoneOffset;
 
 import io.rondo.api.DoNotImplement;
 import io.rondo.api.Internal;
@@ -68,10 +69,22 @@ public interface Tables {
         return this;
     }
 
-    /** The name of the database's time zone; empty if that is UTC, or it has none. */
+    /** As {@link #loading}, but a time without a zone is a bad value for a column with a zone. */
     @Internal
-    default Optional<String> timeZone() throws Exception {
-        return Optional.empty();
+    default Tables loadingWithoutZone(boolean ofFiles) {
+        return this;
+    }
+
+    /** The zone in which the database's own loader reads this user's times; empty if Java has none like it. */
+    @Internal
+    default Optional<ZoneId> timeZone() throws Exception {
+        return Optional.of(ZoneOffset.UTC);
+    }
+
+    /** Whether a release that took times without a zone as UTC has loaded this table, and none since in the {@link #timeZone}. */
+    @Internal
+    default boolean wasLoadedInUtc(String table) throws Exception {
+        return false;
     }
 
     /** Whether one of the texts is a time that the database reads, and Rondo does not. */
