@@ -164,7 +164,9 @@ public final class CopyCommand extends Command {
                     Survey.Result whole = survey(given.overwriting(), engine);
                     ofSurvey.putAll(whole.settings(given));
                     ofSurvey.put(JobPlan.TAKEN, "");
-                    recoverBy(job(rondo, whole.settled(given), whole.transfers(), jars, fetched, ofJob, settings), reporting);
+                    recoverBy(
+                            job(rondo, whole.settled(given), whole.transfers(), jars, fetched, ofJob, settings),
+                            reporting);
                     ofSurvey.clear();
                 }
                 while (true) {
@@ -186,7 +188,10 @@ public final class CopyCommand extends Command {
                     }
                     try {
                         return await(
-                                job(rondo, found.settled(given), transfers, jars, fetched, ofJob, settings), reporting, report, line);
+                                job(rondo, found.settled(given), transfers, jars, fetched, ofJob, settings),
+                                reporting,
+                                report,
+                                line);
                     } catch (RondoException e) {
                         if (!e.code().equals("position-moved") || !given.mirrors()) {
                             throw e;

@@ -56,10 +56,11 @@ final class CopyOptions {
                 .addOption(option("overwrite", null, "replace the rows and columns of targets that exist"))
                 .addOption(option(
                         "replace-rows", null, "replace the rows of tables, and keep their columns, defaults and keys"))
-                .addOption(option(
-                        "time-zone",
-                        "ZONE",
-                        "the zone of times without one, for a database's columns with zones; the database's by default"))
+                .addOption(
+                        option(
+                                "time-zone",
+                                "ZONE",
+                                "the zone of times without one, for a database's columns with zones; the database's by default"))
                 .addOption(option("append", null, "add to targets that exist"))
                 .addOption(option("incremental", "PATH", "copy only what is new, and keep the position at this path"))
                 .addOption(

@@ -1,11 +1,11 @@
 package io.rondo.jdbc;
-import io.rondo.jdbc.read.Reading;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.jdbc.connection.Dialect;
 import io.rondo.jdbc.connection.JdbcUrl;
 import io.rondo.jdbc.mariadb.MariaDbDialect;
 import io.rondo.jdbc.postgres.PostgresDialect;
+import io.rondo.jdbc.read.Reading;
 import io.rondo.jdbc.sqlite.SqliteDialect;
 import java.sql.SQLException;
 import java.sql.Statement;

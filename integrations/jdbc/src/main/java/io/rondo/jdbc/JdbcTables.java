@@ -1,5 +1,4 @@
 package io.rondo.jdbc;
-import io.rondo.jdbc.connection.UserZone;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Sink;
@@ -13,6 +12,7 @@ import io.rondo.formats.table.Tables;
 import io.rondo.formats.table.Tables.Role;
 import io.rondo.jdbc.connection.Database;
 import io.rondo.jdbc.connection.Session;
+import io.rondo.jdbc.connection.UserZone;
 import io.rondo.jdbc.read.Catalog;
 import io.rondo.jdbc.read.CatalogNotices;
 import io.rondo.jdbc.read.Clause;

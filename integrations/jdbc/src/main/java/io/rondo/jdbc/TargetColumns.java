@@ -1,15 +1,8 @@
 package io.rondo.jdbc;
-import io.rondo.jdbc.write.StagingTable;
-import io.rondo.jdbc.sql.SqlType;
-import io.rondo.engine.planned.io.ConnectorRefusal;
-import io.rondo.jdbc.write.EarlierLoads;
-import io.rondo.jdbc.write.Loading;
-import io.rondo.jdbc.write.LocalTimes;
-import java.util.function.Function;
-import java.util.Optional;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Sink;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.TargetForm;
 import io.rondo.formats.shape.Shape;
@@ -25,9 +18,14 @@ import io.rondo.jdbc.read.Catalog;
 import io.rondo.jdbc.read.Reading;
 import io.rondo.jdbc.read.Relation;
 import io.rondo.jdbc.read.SourceColumn;
+import io.rondo.jdbc.sql.SqlType;
+import io.rondo.jdbc.write.EarlierLoads;
 import io.rondo.jdbc.write.ExactTimes;
+import io.rondo.jdbc.write.Loading;
+import io.rondo.jdbc.write.LocalTimes;
 import io.rondo.jdbc.write.Server;
 import io.rondo.jdbc.write.ServerTimes;
+import io.rondo.jdbc.write.StagingTable;
 import io.rondo.jdbc.write.Writing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,6 +42,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Tells a copy which types the tables of its target ask for, and how its sinks will change them. */
@@ -111,8 +110,12 @@ record TargetColumns(Database database) {
                     && texts.stream()
                             .anyMatch(text -> ExactTimes.mayBeDate(text)
                                     && ExactTimes.isUnknownForm(text)
-                                    && times.of(text, link).isPresent());
+                                    && times.of(timeQuery(), text, link).isPresent());
         }
+    }
+
+    private ServerTimes.Query timeQuery() {
+        return Writing.of(database.dialect()).timeQuery().orElseThrow();
     }
 
     private boolean readsTimes() {
@@ -126,9 +129,9 @@ record TargetColumns(Database database) {
             return UnaryOperator.identity();
         }
         var known = new ServerTimes();
-        Function<String, Optional<Instant>> read = text -> {
+        ServerTimes.Reader read = (query, text) -> {
             try (Link link = new Link(database)) {
-                return known.of(text, link);
+                return known.of(query, text, link);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -138,7 +141,7 @@ record TargetColumns(Database database) {
             try {
                 Object time = times.meant(value);
                 if (time instanceof String text) {
-                    return read.apply(text).map(Object.class::cast).orElse(value);
+                    return read.read(timeQuery(), text).map(Object.class::cast).orElse(value);
                 } else if (time instanceof LocalDateTime local) {
                     return local.toInstant(ZoneOffset.UTC);
                 }

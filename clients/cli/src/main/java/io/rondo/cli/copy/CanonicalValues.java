@@ -1,5 +1,4 @@
 package io.rondo.cli.copy;
-import io.rondo.formats.row.Losses;
 
 import static io.rondo.cli.copy.OpenValues.is;
 
@@ -8,6 +7,7 @@ import io.rondo.formats.json.EmbeddedJson;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ListType;
+import io.rondo.formats.row.Losses;
 import io.rondo.formats.row.MapType;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
@@ -37,7 +37,11 @@ final class CanonicalValues {
 
     /** The source's type, unless that is text which the copy has parsed. It has no pattern, since a copy writes none. */
     static Shape commonType(Shape source, Shape copy) {
-        return withoutPatterns((is(source, String.class) && !is(copy, byte[].class)) || source.equals(new Shape.ListOf(OpenValues.TIME)) ? copy : source);
+        return withoutPatterns(
+                (is(source, String.class) && !is(copy, byte[].class))
+                                || source.equals(new Shape.ListOf(OpenValues.TIME))
+                        ? copy
+                        : source);
     }
 
     /** What a value of one side stands for, where a database spells it otherwise than a file does. */

@@ -102,7 +102,8 @@ public final class Comparison {
             for (String column : given.declared(source)) {
                 Class<?> type = source.schema().typeOf(column);
                 if (names.containsKey(column)
-                        && (type == String.class || (type == Long.class && schema.typeOf(names.get(column)) == byte[].class))) {
+                        && (type == String.class
+                                || (type == Long.class && schema.typeOf(names.get(column)) == byte[].class))) {
                     schema = schema.with(names.get(column), type);
                 }
             }

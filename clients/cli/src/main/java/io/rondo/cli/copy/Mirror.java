@@ -1,5 +1,4 @@
 package io.rondo.cli.copy;
-import java.time.Instant;
 
 import io.rondo.base.error.Finding;
 import io.rondo.base.log.Warnings;
@@ -9,6 +8,7 @@ import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,7 +61,10 @@ final class Mirror {
         }
         if (table.key().isEmpty()
                 || table.key().stream().map(table.schema()::typeOf).anyMatch(UNFIT_KEYS::contains)
-                || (copy.isPresent() && (!hasKeyOf(table, copy.get()) || shiftsKey(table, copy.get()) || outgrowsCopy(table, name)))) {
+                || (copy.isPresent()
+                        && (!hasKeyOf(table, copy.get())
+                                || shiftsKey(table, copy.get())
+                                || outgrowsCopy(table, name)))) {
             return new Transfer(table, name, Action.REPLACE);
         }
         Optional<String> cursor = trustedCursor(table);

@@ -20,7 +20,6 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +94,11 @@ final class OpenValues {
             String name = column.name();
             Shape guess = guesses.get(i).shape();
             Optional<Shape> wanted = Optional.ofNullable(twins.get(name)).map(Member::shape);
-            Optional<Shape> shape = declared.contains(name) ? Optional.empty() : wanted.filter(OpenValues::isBinary).isPresent() ? asBytes(name, guess, wanted.get()) : asText(name, guess, wanted);
+            Optional<Shape> shape = declared.contains(name)
+                    ? Optional.empty()
+                    : wanted.filter(OpenValues::isBinary).isPresent()
+                            ? asBytes(name, guess, wanted.get())
+                            : asText(name, guess, wanted);
             if (shape.isPresent()) {
                 members.set(i, new Member(name, shape.get(), column.optional()));
             }
@@ -121,7 +124,9 @@ final class OpenValues {
                 .orElse(element instanceof Scalar && given.to().startsWith("jdbc:postgresql:"));
         if (!isArray) {
             return Optional.of(DOCUMENT);
-        } else if (element instanceof Scalar && !TargetTypes.hasDate(element) && wanted.filter(this::shifts).isPresent()) {
+        } else if (element instanceof Scalar
+                && !TargetTypes.hasDate(element)
+                && wanted.filter(this::shifts).isPresent()) {
             return Optional.of(new Shape.ListOf(TIME));
         }
         return guess instanceof Shape.ListOf && (element instanceof Shape.Struct || element instanceof Shape.MapOf)
@@ -228,8 +233,10 @@ final class OpenValues {
                 .toList();
         if (!texts.isEmpty() && texts.stream().allMatch(DIGEST.asMatchPredicate())) {
             throw new UsageException(
-                    "The values of " + name + " may be hexadecimal digits or Base64, and their column is binary. For digits,"
-                            + " write \\x before each value. For Base64, give --type " + ShellWords.quoted(name + "=byte[]")
+                    "The values of " + name
+                            + " may be hexadecimal digits or Base64, and their column is binary. For digits,"
+                            + " write \\x before each value. For Base64, give --type "
+                            + ShellWords.quoted(name + "=byte[]")
                             + ". To store the text itself, give --type " + ShellWords.quoted(name + "=String") + ".",
                     null);
         }
@@ -238,9 +245,7 @@ final class OpenValues {
         if (wanted instanceof Scalar) {
             return Optional.of(bytes);
         }
-        return guess instanceof Scalar && texts.stream().noneMatch(text -> text.startsWith("["))
-                ? Optional.empty()
-                : Optional.of(new Shape.ListOf(bytes));
+        return guess instanceof Scalar ? Optional.empty() : Optional.of(new Shape.ListOf(bytes));
     }
 
     /** Whether {@link #check} needs the target's types, although those of the source are no guess. */
@@ -263,7 +268,8 @@ final class OpenValues {
             Shape wanted = isPresent ? twins.get(name).shape() : own;
             if (mayBeLargeObject(own) && is(wanted, Long.class)) {
                 throw new UsageException(
-                        "The column " + name + " of " + source.name() + " has bytes or large objects, and that of its target has numbers."
+                        "The column " + name + " of " + source.name()
+                                + " has bytes or large objects, and that of its target has numbers."
                                 + " Give the target's column a binary type. To copy only the numbers of large objects, give --type "
                                 + ShellWords.quoted(name + "=Long") + ".",
                         null);

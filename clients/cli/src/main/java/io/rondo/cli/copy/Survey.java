@@ -1,5 +1,4 @@
 package io.rondo.cli.copy;
-import java.time.ZoneId;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.config.SettingKey;
@@ -17,6 +16,7 @@ import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
 import io.rondo.formats.table.Tables.Role;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -68,7 +68,11 @@ public final class Survey {
      * @param zone that of the times without one; empty if it is in doubt
      */
     public record Result(
-            List<Transfer> transfers, boolean isIdle, Optional<MirrorPosition> position, List<String> assumptions, Optional<ZoneId> zone) {
+            List<Transfer> transfers,
+            boolean isIdle,
+            Optional<MirrorPosition> position,
+            List<String> assumptions,
+            Optional<ZoneId> zone) {
         /** The arguments for the job, whose tasks do not ask for the zone again. */
         public CopyArguments settled(CopyArguments given) {
             return given.inZone(zone);
@@ -120,7 +124,8 @@ public final class Survey {
         notes.forEach(note -> source.tell(note, survey::isTyped));
         orRefuse("input-unreadable", unreadable, () -> survey.noticesOfSource(transfers))
                 .forEach(Warnings::notice);
-        return new Result(transfers, isIdle, survey.mirror.map(Mirror::position), survey.assumptions, survey.given.timeZone());
+        return new Result(
+                transfers, isIdle, survey.mirror.map(Mirror::position), survey.assumptions, survey.given.timeZone());
     }
 
     private boolean isTyped(String path) {
@@ -174,14 +179,15 @@ public final class Survey {
         }
         present = target.isPresent() ? target.get().names() : List.of();
         var zone = TargetZone.of(
-                given, tables.stream().map(this::targetOf).filter(present::contains).toList());
+                given,
+                tables.stream().map(this::targetOf).filter(present::contains).toList());
         given = given.inZone(zone.zone());
         if (given.mirrors()) {
             mirror = Optional.of(new Mirror(given, hasRejects, spareStages));
         }
         Map<String, String> sources = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        Optional<OpenValues> values =
-                target.filter(any -> given.to().startsWith(Location.JDBC)).map(database -> new OpenValues(given, database, source.files(), zone));
+        Optional<OpenValues> values = target.filter(any -> given.to().startsWith(Location.JDBC))
+                .map(database -> new OpenValues(given, database, source.files(), zone));
         List<Transfer> transfers = new ArrayList<>();
         for (Table table : tables) {
             String name = targetOf(table);

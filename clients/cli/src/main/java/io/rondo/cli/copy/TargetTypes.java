@@ -1,5 +1,4 @@
 package io.rondo.cli.copy;
-import java.time.LocalTime;
 
 import io.rondo.cli.copy.Transfer.Action;
 import io.rondo.formats.row.TargetForm;
@@ -12,6 +11,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -57,7 +57,8 @@ record TargetZone(Optional<ZoneId> zone, String doubt) {
     void require(String column, String table) {
         if (zone.isEmpty()) {
             throw RondoException.user(
-                    Finding.ZONE_AMBIGUOUS.code(), "The times in " + column + " of " + table + " have no zone. " + doubt);
+                    Finding.ZONE_AMBIGUOUS.code(),
+                    "The times in " + column + " of " + table + " have no zone. " + doubt);
         }
     }
 }

@@ -1,11 +1,11 @@
 package io.rondo.jdbc.connection;
-import java.time.Instant;
-import java.util.List;
 
 import io.rondo.api.IllegalPlan;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.sql.Statement;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 

@@ -60,7 +60,8 @@ public final class UserZone {
         for (ZoneId zone : names.stream()
                 .map(ZoneId::of)
                 .filter(zone -> misses(zone, PROBES, offsets).noneMatch(this::isRecent))
-                .sorted(Comparator.comparingLong(zone -> misses(zone, PROBES, offsets).count()))
+                .sorted(Comparator.comparingLong(
+                        zone -> misses(zone, PROBES, offsets).count()))
                 .toList()) {
             if (tried.add(changes(zone)) && agrees(zone)) {
                 return Optional.of(zone);

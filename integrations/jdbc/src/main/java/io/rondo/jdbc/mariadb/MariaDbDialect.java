@@ -1,12 +1,8 @@
 package io.rondo.jdbc.mariadb;
-import io.rondo.formats.row.BadValue;
-import java.time.ZoneId;
-import java.time.ZonedDateTime;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.formats.row.BadValue;
 import io.rondo.jdbc.connection.JdbcUrl;
 import io.rondo.jdbc.connection.Session;
 import io.rondo.jdbc.connection.SessionZone;
@@ -21,10 +17,15 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** MariaDB or MySQL, with the driver of either. */
 public final class MariaDbDialect implements Writing, Reading.Provider {
@@ -57,6 +58,9 @@ public final class MariaDbDialect implements Writing, Reading.Provider {
             SELECT IF(@@global.time_zone = 'SYSTEM', @@system_time_zone, @@global.time_zone)
             FROM (SELECT UTC_TIMESTAMP() AS t UNION SELECT UTC_TIMESTAMP() + INTERVAL 6 MONTH) times
             WHERE CONVERT_TZ(t, '+00:00', @@global.time_zone) <> t""";
+
+    private static final ServerTimes.Query IN_OWN_ZONE = new ServerTimes.Query(
+            "SELECT 0, CONCAT(CONVERT_TZ(CAST(? AS DATETIME), @@global.time_zone, '+00:00'))", MariaDbDialect::ofText);
 
     /** Whether less than half of each limit on connections is in use, and idle sessions outlast the pause between beats. */
     private static final String HAS_ROOM = """
@@ -173,13 +177,19 @@ public final class MariaDbDialect implements Writing, Reading.Provider {
                         + ") times ORDER BY n");
     }
 
-    /** The server takes the first of a repeated hour, and in its default mode refuses a skipped one. */
+    /** In its default mode, the server refuses a skipped time. Which of a repeated one it takes depends on where it has its zone from. */
     @Override
-    public ZonedDateTime inZone(LocalDateTime time, ZoneId zone) {
-        if (zone.getRules().getValidOffsets(time).isEmpty()) {
+    public ZonedDateTime inZone(LocalDateTime time, ZoneId zone, ServerTimes.Reader server) {
+        List<ZoneOffset> offsets = zone.getRules().getValidOffsets(time);
+        if (offsets.isEmpty()) {
             throw new BadValue(time + " does not exist in " + zone + ", whose clocks skip that time");
+        } else if (offsets.size() > 1) {
+            LocalDateTime minute = time.truncatedTo(ChronoUnit.MINUTES);
+            if (server.read(IN_OWN_ZONE, minute.toString()).equals(Optional.of(minute.toInstant(offsets.get(0))))) {
+                return time.atZone(zone);
+            }
         }
-        return time.atZone(zone);
+        return Writing.super.inZone(time, zone, server);
     }
 
     @Override

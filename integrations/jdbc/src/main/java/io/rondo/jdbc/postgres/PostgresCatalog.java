@@ -1,5 +1,4 @@
 package io.rondo.jdbc.postgres;
-import io.rondo.jdbc.read.SourceColumn;
 
 import io.rondo.formats.shape.Shape;
 import io.rondo.formats.table.Schema;
@@ -10,6 +9,7 @@ import io.rondo.jdbc.read.Catalog;
 import io.rondo.jdbc.read.CatalogNotices;
 import io.rondo.jdbc.read.CatalogNotices.Check;
 import io.rondo.jdbc.read.Relation;
+import io.rondo.jdbc.read.SourceColumn;
 import java.math.BigDecimal;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;

@@ -1,6 +1,4 @@
 package io.rondo.jdbc.postgres;
-import java.time.Instant;
-import java.util.List;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.planned.io.RunLedger;
@@ -16,8 +14,10 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;

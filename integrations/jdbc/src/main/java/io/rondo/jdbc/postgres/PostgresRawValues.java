@@ -1,10 +1,10 @@
 package io.rondo.jdbc.postgres;
-import io.rondo.engine.recorded.Advice;
-import io.rondo.formats.row.StoredValues;
-import io.rondo.formats.row.BadValue;
 
+import io.rondo.engine.recorded.Advice;
+import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.row.StoredValues;
 import io.rondo.jdbc.connection.Session;
 import io.rondo.jdbc.connection.SessionZone;
 import io.rondo.jdbc.read.Clause;
@@ -66,8 +66,8 @@ final class PostgresRawValues extends RawValues {
         if (typeName.equals(LARGE_OBJECT)) {
             var advice = new Advice("declare it as Long", "give --type COLUMN=Long");
             return StoredValues.hex(text)
-                    .orElseThrow(() -> advice.on(
-                            new BadValue("the oid " + text + " names no large object. To read the numbers, " + advice)));
+                    .orElseThrow(() -> advice.on(new BadValue(
+                            "the oid " + text + " names no large object. To read the numbers, " + advice)));
         }
         return PostgresTexts.value(text, typeName, wanted);
     }

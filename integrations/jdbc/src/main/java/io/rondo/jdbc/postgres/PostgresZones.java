@@ -1,6 +1,4 @@
 package io.rondo.jdbc.postgres;
-import java.util.stream.Collectors;
-import java.time.Duration;
 
 import io.rondo.jdbc.connection.Session;
 import io.rondo.jdbc.connection.SessionZone;
@@ -8,9 +6,11 @@ import io.rondo.jdbc.write.ServerTimes;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Finds the time zones in which other clients of PostgreSQL begin, and asks which instant a time's text means. */
 final class PostgresZones {

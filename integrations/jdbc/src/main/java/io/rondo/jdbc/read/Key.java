@@ -37,7 +37,9 @@ public record Key(Relation relation, List<SourceColumn> columns) {
         return comparedTo(
                 operator,
                 columns.stream().map(SourceColumn::sql).toList(),
-                IntStream.range(0, bound.size()).mapToObj(i -> reading().values().value(columns.get(i), bound.get(i))).toList());
+                IntStream.range(0, bound.size())
+                        .mapToObj(i -> reading().values().value(columns.get(i), bound.get(i)))
+                        .toList());
     }
 
     /** A database that uses no index to compare rows gets it column by column. */

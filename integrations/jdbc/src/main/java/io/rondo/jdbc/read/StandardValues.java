@@ -1,7 +1,7 @@
 package io.rondo.jdbc.read;
 
-import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.formats.row.ScalarType;
 import java.nio.ByteBuffer;
 import java.sql.Array;

@@ -8,12 +8,10 @@ import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.StoredValues;
 import io.rondo.jdbc.sql.SqlType;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -25,13 +23,8 @@ import java.util.function.UnaryOperator;
 public record Loading(Optional<ZoneId> zone, boolean ofFiles) {
     public static final Loading USUAL = new Loading(Optional.of(ZoneOffset.UTC), false);
 
-    /** @param read as in {@link LocalTimes} */
     UnaryOperator<Object> encoder(
-            Server server,
-            String table,
-            StagingTable.Column column,
-            ColumnType component,
-            Function<String, Optional<Instant>> read)
+            Server server, String table, StagingTable.Column column, ColumnType component, ServerTimes.Reader read)
             throws SQLException {
         SqlType type = column.type();
         UnaryOperator<Object> encoder = server.encoder(type, component);
@@ -58,7 +51,8 @@ public record Loading(Optional<ZoneId> zone, boolean ofFiles) {
                     .orElse(null);
         } else if (ExactTimes.hasDate(type) && (isText || !times.isUtc())) {
             meaning = times::meant;
-        } else if (isText && type.kind().matches("(tiny|small|medium|big)?int|integer|numeric|decimal|real|double|float")) {
+        } else if (isText
+                && type.kind().matches("(tiny|small|medium|big)?int|integer|numeric|decimal|real|double|float")) {
             meaning = value -> withoutLeadingZero((String) value, type);
         } else if (isText && ofFiles && server.isBinary(table, column)) {
             meaning = StoredValues::withoutHex;
@@ -81,8 +75,9 @@ public record Loading(Optional<ZoneId> zone, boolean ofFiles) {
 
     private static String withoutLeadingZero(String text, SqlType column) {
         if (Losses.hasLeadingZero(text)) {
-            throw new BadValue(ExactValues.shown(text) + " would lose its leading zero in " + column
-                    + ". To keep it, make the column one of text. To drop it, give a number's type, as with --type COLUMN=Long");
+            throw new BadValue(
+                    ExactValues.shown(text) + " would lose its leading zero in " + column
+                            + ". To keep it, make the column one of text. To drop it, give a number's type, as with --type COLUMN=Long");
         }
         return text;
     }

@@ -10,7 +10,6 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,9 +17,8 @@ import java.util.regex.Pattern;
  * Gives a zone to the times that have none. Sessions stay in UTC, so the server cannot do that.
  *
  * @param zone empty if it is in doubt, which makes such a time a bad value
- * @param server reads a text that Rondo cannot, as a time in UTC
  */
-public record LocalTimes(Writing dialect, Optional<ZoneId> zone, Function<String, Optional<Instant>> server) {
+public record LocalTimes(Writing dialect, Optional<ZoneId> zone, ServerTimes.Reader server) {
     private static final Set<Object> INFINITE =
             Set.of(LocalDate.MIN, LocalDate.MAX, LocalDateTime.MIN, LocalDateTime.MAX, Instant.MIN, Instant.MAX);
 
@@ -42,7 +40,7 @@ public record LocalTimes(Writing dialect, Optional<ZoneId> zone, Function<String
         } else if (time instanceof LocalDateTime local) {
             return inZone(local);
         } else if (time instanceof String text && ExactTimes.mayBeDate(text) && !Losses.hasZone(text)) {
-            return server.apply(text)
+            return server.read(dialect.timeQuery().orElseThrow(), text)
                     .filter(read -> !INFINITE.contains(read))
                     .<Object>map(read -> inZone(LocalDateTime.ofInstant(read, ZoneOffset.UTC)))
                     .orElse(text);
@@ -65,6 +63,7 @@ public record LocalTimes(Writing dialect, Optional<ZoneId> zone, Function<String
         return dialect.inZone(
                 time,
                 zone.orElseThrow(
-                        () -> new BadValue(time + " has no zone, and the table's is in doubt. Give --time-zone")));
+                        () -> new BadValue(time + " has no zone, and the table's is in doubt. Give --time-zone")),
+                server);
     }
 }

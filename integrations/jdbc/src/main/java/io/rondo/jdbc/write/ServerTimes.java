@@ -25,32 +25,37 @@ public final class ServerTimes {
     /** @param sql takes the text, and has in its second column what the reader turns into a time */
     public record Query(String sql, Function<String, Instant> reader) {}
 
+    /** As {@link #of}, with a connection of its own choice. */
+    public interface Reader {
+        Optional<Instant> read(Query query, String text);
+    }
+
     private final Map<String, Optional<Instant>> known = new HashMap<>();
 
     /** Empty if the server refuses the text. What lies outside of time, as infinity and MariaDB's zero dates do, is MIN or MAX. */
-    public Optional<Instant> of(String text, Link link) {
+    public Optional<Instant> of(Query query, String text, Link link) {
         Matcher minutes = MINUTES.matcher(text);
         Duration past = minutes.find()
                 ? Duration.ofNanos(LocalTime.parse("00" + minutes.group()).toNanoOfDay())
                 : Duration.ZERO;
         String hour = minutes.replaceFirst(":00");
-        if (!known.containsKey(hour)) {
+        String key = query.sql() + hour;
+        if (!known.containsKey(key)) {
             if (known.size() >= MAX_KNOWN) {
                 known.clear();
             }
             try {
-                known.put(hour, link.call(session -> ask(session, hour)));
+                known.put(key, link.call(session -> ask(session, query, hour)));
             } catch (RuntimeException e) {
                 throw e;
             } catch (Exception e) {
                 throw new IllegalStateException("The database cannot be asked for a time: " + e.getMessage(), e);
             }
         }
-        return known.get(hour).map(time -> time.equals(Instant.MAX) ? time : time.plus(past));
+        return known.get(key).map(time -> time.equals(Instant.MAX) ? time : time.plus(past));
     }
 
-    private static Optional<Instant> ask(Session session, String text) throws SQLException {
-        Query asking = Writing.of(session.dialect()).timeQuery().orElseThrow();
+    private static Optional<Instant> ask(Session session, Query asking, String text) throws SQLException {
         try (PreparedStatement query = session.connection().prepareStatement(asking.sql())) {
             query.setString(1, text);
             try (ResultSet row = query.executeQuery()) {

@@ -1,8 +1,8 @@
 package io.rondo.jdbc.write;
-import io.rondo.engine.planned.io.RunLedger;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.executed.connector.Connectors;
+import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.jdbc.sql.SqlType;

@@ -82,7 +82,14 @@ public final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSi
                     column.type(),
                     key.contains(column.field()),
                     required.contains(column.quoted()),
-                    staging.mode().loading().encoder(server, staging.table(), column, field.type(), text -> times.of(text, link))));
+                    staging.mode()
+                            .loading()
+                            .encoder(
+                                    server,
+                                    staging.table(),
+                                    column,
+                                    field.type(),
+                                    (query, text) -> times.of(query, text, link))));
         }
         return new Layout(columns, server.newBatch(staging.name(), staged), server.hasWidths(), times);
     }
@@ -157,7 +164,8 @@ public final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSi
             ExactValues.requireInRange(number, column.type());
         } else if (value instanceof String text
                 && ExactTimes.isLeftToServer(text, encoded, column.type())
-                && times.of(text, link).isEmpty()) {
+                && times.of(Writing.of(database.dialect()).timeQuery().orElseThrow(), text, link)
+                        .isEmpty()) {
             throw ExactValues.wrongKind(value, column.type());
         }
     }

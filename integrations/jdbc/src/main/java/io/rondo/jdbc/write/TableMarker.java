@@ -130,14 +130,19 @@ public final class TableMarker extends Marker {
 
     @Override
     public void end() throws SQLException {
-        session.execute("UPDATE " + table + " SET ended = CURRENT_TIMESTAMP, receipts = " + syntax.toReceipts() + " WHERE id = ?", END, id);
+        session.execute(
+                "UPDATE " + table + " SET ended = CURRENT_TIMESTAMP, receipts = " + syntax.toReceipts()
+                        + " WHERE id = ?",
+                END,
+                id);
     }
 
     /** One by one, since a search that deletes would wait for the rows of jobs that are committing. */
     @Override
     public void removeOld() throws SQLException {
         String weekAgo = syntax.weekAgo();
-        for (String old : session.texts("SELECT id FROM " + table + " WHERE ended < " + weekAgo + " AND NOT (" + EARLIER + ") LIMIT 100")) {
+        for (String old : session.texts(
+                "SELECT id FROM " + table + " WHERE ended < " + weekAgo + " AND NOT (" + EARLIER + ") LIMIT 100")) {
             session.execute("DELETE FROM " + table + " WHERE id = ? AND ended < " + weekAgo, old);
         }
     }
@@ -163,8 +168,7 @@ public final class TableMarker extends Marker {
         List<List<String>> markers = new ArrayList<>();
         for (String table : server.markerTables(targets)) {
             if (server.exists(table)) {
-                markers.addAll(server.rows(
-                        "SELECT id, job FROM " + table + " WHERE " + condition));
+                markers.addAll(server.rows("SELECT id, job FROM " + table + " WHERE " + condition));
             }
         }
         return markers;

@@ -1,13 +1,13 @@
 package io.rondo.jdbc.write;
-import java.time.LocalDateTime;
-import java.time.ZoneId;
-import java.time.ZonedDateTime;
 
 import io.rondo.jdbc.connection.Dialect;
 import io.rondo.jdbc.connection.JdbcUrl;
 import io.rondo.jdbc.connection.Session;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.Optional;
 
 /** A {@link Dialect} whose tables can be written. */
@@ -44,7 +44,7 @@ public interface Writing extends Dialect {
     }
 
     /** What the database's own loader makes of a time without a zone, also in the hours of a clock change. */
-    default ZonedDateTime inZone(LocalDateTime time, ZoneId zone) {
+    default ZonedDateTime inZone(LocalDateTime time, ZoneId zone, ServerTimes.Reader server) {
         return time.atZone(zone).withLaterOffsetAtOverlap();
     }
 

@@ -1,10 +1,10 @@
 package io.rondo.formats.row;
-import java.util.Base64;
 
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -92,10 +92,15 @@ public record TargetForm(boolean asInSql, boolean infinite) {
     /** Base64 counts only as an encoder writes it, so that few other texts pass for it. */
     static TextParser ofBytes(boolean hexFirst) {
         return (text, style) -> {
+            if (text.equals("0x")) { // MariaDB's client prints both so
+                throw UnfitText.withOptions(
+                        "may be null or no bytes. Write \\x for none, or give -D rondo.csv=null=0x");
+            }
             Optional<byte[]> hex = StoredValues.hex(text.startsWith("0x") ? "\\" + text.substring(1) : text);
             return (hexFirst ? hex.or(() -> base64(text)) : base64(text).or(() -> hex))
-                    .orElseThrow(() -> UnfitText.withOptions(
-                            "is neither Base64 nor like \\x01ff or 0x01ff. To store the text itself, give --type COLUMN=String"));
+                    .orElseThrow(
+                            () -> UnfitText.withOptions(
+                                    "is neither Base64 nor like \\x01ff or 0x01ff. To store the text itself, give --type COLUMN=String"));
         };
     }
 

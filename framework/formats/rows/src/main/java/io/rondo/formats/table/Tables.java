@@ -1,11 +1,11 @@
 package io.rondo.formats.table;
-import java.time.ZoneOffset;
 
 import io.rondo.api.DoNotImplement;
 import io.rondo.api.Internal;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
