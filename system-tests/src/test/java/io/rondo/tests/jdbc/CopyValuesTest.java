@@ -149,7 +149,8 @@ class CopyValuesTest extends CopyCommands {
             String local = "sold\n2024-05-03 10:00\n";
             assertEquals(
                     "zone-ambiguous", load(2, local, into).at("/failure/code").asText());
-            assertThat(failure(loadJson(1, into + " --sample 1", "{'sold':null}\n".repeat(3000) + "{'sold':'2024-05-03 10:00'}")))
+            assertThat(failure(loadJson(
+                            1, into + " --sample 1", "{'sold':null}\n".repeat(3000) + "{'sold':'2024-05-03 10:00'}")))
                     .contains("--time-zone");
             load(0, local, into + " --time-zone UTC");
             String advice = "--time-zone " + (postgres ? "Europe/Berlin" : "+02:00");
