@@ -2,6 +2,7 @@ package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Sink;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.TargetForm;
 import io.rondo.formats.shape.Shape;
@@ -17,9 +18,14 @@ import io.rondo.jdbc.read.Catalog;
 import io.rondo.jdbc.read.Reading;
 import io.rondo.jdbc.read.Relation;
 import io.rondo.jdbc.read.SourceColumn;
+import io.rondo.jdbc.sql.SqlType;
+import io.rondo.jdbc.write.EarlierLoads;
 import io.rondo.jdbc.write.ExactTimes;
+import io.rondo.jdbc.write.Loading;
+import io.rondo.jdbc.write.LocalTimes;
 import io.rondo.jdbc.write.Server;
 import io.rondo.jdbc.write.ServerTimes;
+import io.rondo.jdbc.write.StagingTable;
 import io.rondo.jdbc.write.Writing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,6 +42,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Tells a copy which types the tables of its target ask for, and how its sinks will change them. */
@@ -47,11 +54,25 @@ record TargetColumns(Database database) {
             Relation table = new Relation(session, sql);
             return withDocuments(catalog.demandedTypes(table), table);
         } catch (SQLException e) {
-            // a user may add rows without the right to read any, and the sink checks each value
             if (catalog.isDenied(e)) {
-                return Schema.EMPTY;
+                return binaryColumns(sql);
             }
             throw e;
+        }
+    }
+
+    /** A user may add rows without the right to read any. The sink checks each value, but cannot tell Base64 from text. */
+    private Schema binaryColumns(String sql) throws Exception {
+        try (Session session = database.connectToExisting();
+                Server server = Server.on(session, database.url(), "", "")) {
+            Schema binary = Schema.EMPTY;
+            for (Map.Entry<String, SqlType> column : server.columns(sql).entrySet()) {
+                var staged = new StagingTable.Column(0, server.quoted(column.getKey()), column.getValue());
+                if (!column.getValue().array() && server.isBinary(sql, staged)) {
+                    binary = binary.with(column.getKey(), byte[].class);
+                }
+            }
+            return binary;
         }
     }
 
@@ -89,8 +110,12 @@ record TargetColumns(Database database) {
                     && texts.stream()
                             .anyMatch(text -> ExactTimes.mayBeDate(text)
                                     && ExactTimes.isUnknownForm(text)
-                                    && times.of(text, link).isPresent());
+                                    && times.of(timeQuery(), text, link).isPresent());
         }
+    }
+
+    private ServerTimes.Query timeQuery() {
+        return Writing.of(database.dialect()).timeQuery().orElseThrow();
     }
 
     private boolean readsTimes() {
@@ -99,27 +124,44 @@ record TargetColumns(Database database) {
     }
 
     /** It holds no connection between two values, since its task may have more threads than the job has connections. */
-    UnaryOperator<Object> timesAsStored(ZoneId zone) {
-        var times = new ServerTimes();
-        return !readsTimes()
-                ? UnaryOperator.identity()
-                : value -> {
-                    try (Link link = new Link(database)) {
-                        Object time = ExactTimes.meant(value, zone);
-                        if (time instanceof String text) {
-                            return times.of(text, link).map(Object.class::cast).orElse(value);
-                        } else if (time instanceof LocalDateTime local) {
-                            return local.toInstant(ZoneOffset.UTC);
-                        }
-                        return time instanceof OffsetDateTime || time instanceof ZonedDateTime
-                                ? Instant.from((Temporal) time)
-                                : time;
-                    } catch (BadValue noTime) {
-                        return value;
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                };
+    UnaryOperator<Object> timesAsStored(Optional<ZoneId> zone) {
+        if (!readsTimes()) {
+            return UnaryOperator.identity();
+        }
+        var known = new ServerTimes();
+        ServerTimes.Reader read = (query, text) -> {
+            try (Link link = new Link(database)) {
+                return known.of(query, text, link);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
+        var times = new LocalTimes(Writing.of(database.dialect()), zone, read);
+        return all -> Loading.each(all, value -> {
+            try {
+                Object time = times.meant(value);
+                if (time instanceof String text) {
+                    return read.read(timeQuery(), text).map(Object.class::cast).orElse(value);
+                } else if (time instanceof LocalDateTime local) {
+                    return local.toInstant(ZoneOffset.UTC);
+                }
+                return time instanceof OffsetDateTime || time instanceof ZonedDateTime
+                        ? Instant.from((Temporal) time)
+                        : time;
+            } catch (BadValue noTime) {
+                return value;
+            }
+        });
+    }
+
+    /** Whether a release before 0.8.0 has loaded the table. */
+    boolean hasEarlierLoads(String sql) throws Exception {
+        try (Session session = database.connectToExisting();
+                Server server = Server.on(session, database.url(), "", "")) {
+            return !new EarlierLoads(server, database).of(sql).isEmpty();
+        } catch (ConnectorRefusal mayNotReadLedger) {
+            return false;
+        }
     }
 
     List<Changes> changesBy(List<Sink<Object, Row>> sinks) throws Exception {

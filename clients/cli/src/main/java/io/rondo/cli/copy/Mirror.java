@@ -8,6 +8,7 @@ import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -60,7 +61,10 @@ final class Mirror {
         }
         if (table.key().isEmpty()
                 || table.key().stream().map(table.schema()::typeOf).anyMatch(UNFIT_KEYS::contains)
-                || (copy.isPresent() && (!hasKeyOf(table, copy.get()) || outgrowsCopy(table, name)))) {
+                || (copy.isPresent()
+                        && (!hasKeyOf(table, copy.get())
+                                || shiftsKey(table, copy.get())
+                                || outgrowsCopy(table, name)))) {
             return new Transfer(table, name, Action.REPLACE);
         }
         Optional<String> cursor = trustedCursor(table);
@@ -83,6 +87,16 @@ final class Mirror {
         var pair = new TablePair(table, Optional.of(Comparison.withSpellings(given, table, copy)));
         return table.key().stream()
                 .anyMatch(name -> pair.spellingOf(pair.columns().get(name)).isPresent());
+    }
+
+    /** Keys that are read from the copy would be given their zone a second time. */
+    private boolean shiftsKey(Table table, Table copy) {
+        Map<String, String> names = new TablePair(table, Optional.of(copy)).columns();
+        return given.shiftsTimes()
+                && table.key().stream()
+                        .anyMatch(name -> names.containsKey(name)
+                                && table.schema().typeOf(name) != Instant.class
+                                && copy.schema().typeOf(names.get(name)) == Instant.class);
     }
 
     private Optional<String> trustedCursor(Table table) throws Exception {

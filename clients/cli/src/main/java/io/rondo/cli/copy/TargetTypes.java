@@ -11,6 +11,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -76,9 +77,7 @@ record TargetTypes(String to, Action action) {
         if (wanted == String.class) {
             return isSqlite() && guess == BigDecimal.class; // for which it gets a column of TEXT
         } else if (guess == String.class) {
-            // Released appends rely on the server's further spellings of booleans, UUIDs and times of day.
-            return wanted == byte[].class
-                    || (keepsColumns() && !isSqlite() && !isNumber(wanted) && !WITH_DATE.contains(wanted));
+            return wanted == LocalTime.class && keepsColumns() && !isSqlite(); // a server's TIME also holds 24:00:00
         }
         // SQLite's times may be numbers since 1970.
         return !isNumber(guess) || !(isNumber(wanted) || (WITH_DATE.contains(wanted) && !isSqlite()));

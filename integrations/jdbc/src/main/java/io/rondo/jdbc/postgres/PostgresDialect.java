@@ -14,8 +14,10 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -151,6 +153,11 @@ public final class PostgresDialect implements Writing, Reading.Provider {
     @Override
     public Optional<String> zoneUnlessUtc(Session session) throws SQLException {
         return PostgresZones.unlessUtc(session);
+    }
+
+    @Override
+    public List<Integer> offsetsAt(Session session, List<Instant> times) throws SQLException {
+        return PostgresZones.offsetsAt(session, times);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.rondo.jdbc.write;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.executed.connector.Connectors;
+import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.jdbc.sql.SqlType;
@@ -38,6 +39,11 @@ public record StagingTable(String name, String table, RowType<?> type, LoadRules
 
     /** The column of a record's component. */
     public record Column(int field, String quoted, SqlType type) {}
+
+    /** A digest keeps the name within PostgreSQL's 63 bytes. */
+    public static String nameOf(String job, String sink) {
+        return "rondo_" + RunLedger.digest(job + " " + sink);
+    }
 
     public static List<String> names(List<Column> columns) {
         return columns.stream().map(Column::quoted).toList();
