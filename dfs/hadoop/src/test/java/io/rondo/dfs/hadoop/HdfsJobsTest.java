@@ -155,7 +155,8 @@ class HdfsJobsTest {
     void partitionsAreAddedToAndReplaced() throws IOException {
         String out = root + "/days";
         cluster.run(Adding.class, 1, write("/first", "1\n2\n"), out, "APPEND");
-        cluster.run(Adding.class, 1, root + "/first", out, "APPEND");
+        cluster.run(Adding.class, 1, root + "/first", out, "APPEND"); // a retry
+        cluster.run(Adding.class, 1, write("/again", "2\n1\n"), out, "APPEND");
         cluster.run(Adding.class, 1, write("/second", "2\n3\n"), out, "OVERWRITE_PARTITIONS");
         assertEquals(List.of("_SUCCESS", "day=1", "day=2", "day=3"), names("/days"));
         assertEquals(2, names("/days/day=1").size());
@@ -188,6 +189,7 @@ class HdfsJobsTest {
         system.modifyAclEntries(out.getParent(), AclEntry.parseAclSpec("default:user:eve:r-x", true));
         system.setQuota(out, 4, 100_000);
         AclStatus before = system.getAclStatus(out);
+        AclStatus ofOldFile = system.getAclStatus(new Path(out, "part-00007"));
         JobStatus end = run(true, write("/words", "a b\n"), root + out);
         assertEquals(JobState.SUCCEEDED, end.state(), () -> String.valueOf(end.failure()));
         assertEquals(List.of("_SUCCESS", "part-r-00000", "part-r-00001"), names("/kept/out"));
@@ -196,6 +198,12 @@ class HdfsJobsTest {
         assertEquals(before.getPermission(), system.getAclStatus(out).getPermission());
         assertEquals(4, system.getQuotaUsage(out).getQuota());
         assertEquals(100_000, system.getQuotaUsage(out).getSpaceQuota());
+        assertEquals(ofOldFile, system.getAclStatus(new Path(out, "part-r-00000")));
+
+        // Without an old file to be like, a new one inherits from the directory.
+        system.delete(new Path(out, "part-r-00000"), false);
+        system.delete(new Path(out, "part-r-00001"), false);
+        assertEquals(JobState.SUCCEEDED, run(true, root + "/words", root + out).state());
         AclStatus ofFile = system.getAclStatus(new Path(out, "part-r-00000"));
         assertEquals("finance [user:bob:r-x, group::--x]", ofFile.getGroup() + " " + ofFile.getEntries());
     }
