@@ -126,7 +126,7 @@ class ArchitectureTest {
                     "io.rondo.compression.zstd",
                     "io.rondo.formats.avro",
                     "io.rondo.formats.parquet.."),
-            new Confinement("Jackson", List.of("com.fasterxml.jackson.."), "io.rondo.formats.json"),
+            new Confinement("Jackson", List.of("com.fasterxml.jackson.."), "io.rondo.formats.json.."),
             new Confinement("Avro", List.of("org.apache.avro.."), "io.rondo.formats.avro"),
             new Confinement("Snappy", List.of("org.xerial.."), "io.rondo.formats.file"),
             new Confinement(

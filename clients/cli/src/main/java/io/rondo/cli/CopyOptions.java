@@ -85,7 +85,8 @@ final class CopyOptions {
                 .addOption(option("format", "FORMAT", "write files as csv, tsv, json, avro or parquet, the default"))
                 .addOption(option("from-format", "FORMAT", "the format of FROM, in place of the one that is found"))
                 .addOption(option("sample", "N", "from how many rows of CSV, JSON or a sheet the types are guessed"))
-                .addOption(option("sheet", "NAME", "a workbook's sheet, table or range; the first sheet by default"));
+                .addOption(option("sheet", "NAME", "a workbook's sheet, table or range; the first sheet by default"))
+.addOption(option("json-path", "PATH", "the rows of a JSON document, such as data.items; . for the whole as one row"));
     }
 
     static Options ofCatalog() {
@@ -179,7 +180,7 @@ final class CopyOptions {
                 "from-schema",
                 "from-password-env",
                 "from-password-file");
-        onlyIf(line, !Location.isAddress(from), "a source of files", "from-format", "sample", "sheet");
+        onlyIf(line, !Location.isAddress(from), "a source of files", "from-format", "sample", "sheet", "json-path");
         onlyIf(
                 line,
                 Location.isAddress(to),

@@ -77,7 +77,8 @@ final class ShowCommand extends Command {
                         "N",
                         "from how many rows of CSV or JSON the types are guessed; by default up to "
                                 + Preview.USUAL_ROWS_TO_GUESS))
-                .addOption(option("sheet", "NAME", "a workbook's sheet, table or range; the first sheet by default"));
+                .addOption(option("sheet", "NAME", "a workbook's sheet, table or range; the first sheet by default"))
+.addOption(option("json-path", "PATH", "the rows of a JSON document, such as data.items; . for the whole as one row"));
     }
 
     @Override
@@ -124,7 +125,7 @@ final class ShowCommand extends Command {
         line.getArgList().stream().limit(1).forEach(CopyOptions::requireJdbcPrefix);
         boolean hasTables = !line.getArgList().isEmpty()
                 && Location.isAddress(line.getArgList().get(0));
-        CopyOptions.onlyIf(line, !hasTables, "files", "format", "sample", "sheet");
+        CopyOptions.onlyIf(line, !hasTables, "files", "format", "sample", "sheet", "json-path");
         CopyOptions.onlyIf(
                 line,
                 hasTables,
@@ -145,7 +146,7 @@ final class ShowCommand extends Command {
                 line.hasOption("sample")
                         ? OptionalInt.of(number(line, "sample", 0, 1, MAX_SAMPLE))
                         : OptionalInt.empty(),
-                line.getOptionValue("sheet", ""));
+                line.getOptionValue("json-path", line.getOptionValue("sheet", "")));
         if (!request.path().matches("(?is)(.*,)?rondo:.*")) {
             return print(show(request, settings, Storages.withoutStore(), List.of()));
         }

@@ -177,11 +177,14 @@ class ShowCommandTest {
         assertShows(file("a.csv", "id,x\n1,a\n\n(1 row)\n"), "withFooterLines(1)", "line 4 and what follows");
         assertShows(file("a.dat", "1::Toy Story::A|B|C\n2::Heat, The::A\n"), "withDelimiter(\"::\")", "Heat, The");
         assertShows(
-                file("a.json", "{\"k1\":{\"n\":1},\"k2\":{\"n\":2}}"),
+                file("a.json", "{\"k1\":{\"n\":1,\"s\":\"a\"},\"k2\":{\"n\":2,\"s\":\"b\"}}"),
                 "Json.members(",
-                "Row(@Column(\"_key\") String key, long n)");
+                "Row(@Column(\"_key\") String key, long n, String s)");
         assertShows(file("a.json", "[1,\"a\"]\n[2,\"b\"]\n"), "Json.arrays(", "Row(long column1, String column2)");
-        assertShows(file("a.json", "{\"n\":{\"0\":1,\"1\":2},\"m\":{\"0\":3,\"1\":4}}"), "orient=");
+        assertTrue(show(ExitCode.BAD_USE, "--json", file("a.json", "{\"n\":{\"0\":1,\"1\":2},\"m\":{\"0\":3,\"1\":4}}"))
+                .contains("orient="));
+        assertTrue(show(ExitCode.SUCCEEDED, "--json-path", "b", file("a.json", "{\"a\":[],\"b\":[{\"n\":1},{\"n\":\"1\"}]}"))
+                .contains("record Row(Object n)"));
         String forced = show(ExitCode.SUCCEEDED, "-D", "rondo.csv=header=true", file("a.csv", "0,1\n5,6\n"));
         assertTrue(forced.contains("header in line 1"), forced);
     }

@@ -47,8 +47,11 @@ record CopiedFiles(String format) {
             return Optional.of(FileTable.describe(path, Optional.empty(), OptionalInt.empty(), "", Map.of(), note -> {})
                     .withName(path));
         }
-        List<Shape.Member> texts = transfer.table().schema().names().stream()
-                .map(name -> new Shape.Member(name, new Shape.Scalar(String.class), true))
+        List<Shape.Member> texts = Shapes.structOf(transfer.table().schema()).members().stream()
+                .map(column -> new Shape.Member(
+                        column.name(),
+                        column.shape().equals(Shape.DOCUMENT) ? Shape.DOCUMENT : new Shape.Scalar(String.class),
+                        true))
                 .toList();
         return Optional.of(new Table(path, Shapes.schemaOf(texts), List.of()));
     }

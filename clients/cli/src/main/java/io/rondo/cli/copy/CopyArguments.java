@@ -53,13 +53,18 @@ public final class CopyArguments extends OptionValues {
                 "$0" + Matcher.quoteReplacement(Path.of("").toAbsolutePath() + "/"));
     }
 
+    /** The part of each file that is copied; empty to find it. */
+    String part() {
+        return one("json-path").or(() -> one("sheet")).orElse("");
+    }
+
     /** The settings by which a target knows a copy of files again. The job's arguments depend on what the target has. */
     public Map<String, String> ofLoad() {
         return Location.isAddress(from)
                 ? Map.of()
                 : Map.of(
                         JobPlan.LOAD_PARAMETERS,
-                        one("sheet").orElse(""),
+                        part(),
                         JobPlan.LOAD_CODE,
                         Stream.of("type", "time-zone", "from-format", "format")
                                 .map(this::all)

@@ -118,7 +118,7 @@ final class SourceTables {
                 given.from(),
                 given.one("from-format").map(word -> FileFormat.valueOf(word.toUpperCase(Locale.ROOT))),
                 given.one("sample").stream().mapToInt(Integer::parseInt).findFirst(),
-                given.one("sheet").orElse(""),
+                given.part(),
                 settings,
                 note -> {
                     if (note.textColumns().isEmpty()) {

@@ -44,14 +44,17 @@ record TargetTypes(String to, Action action) {
                             : twin.name(), // all files of a directory must spell it alike
                     shape,
                     column.optional(),
-                    shape.equals(column.shape()) ? column.lossless() : !shape.equals(new Scalar(String.class))));
+                    shape.equals(column.shape()) && (!isText(shape) || isText(twin.shape()))
+                            ? column.lossless()
+                            : !isText(shape)));
         }
         return typed;
     }
 
     private Shape typed(Shape guessed, Shape present) {
         if (guessed instanceof Scalar guess && present instanceof Scalar wanted) {
-            return stays(guess, wanted) ? guess : parsed(guess, wanted);
+            Scalar own = guess.equals(Shape.DOCUMENT) && !isText(wanted) ? new Scalar(String.class) : guess;
+            return stays(own, wanted) ? own : parsed(own, wanted);
         } else if (guessed instanceof Shape.ListOf guess && present instanceof Shape.ListOf wanted) {
             return new Shape.ListOf(typed(guess.element(), wanted.element()));
         } else if (guessed instanceof Shape.Struct guess && present instanceof Shape.Struct wanted) {
@@ -98,7 +101,7 @@ record TargetTypes(String to, Action action) {
             return new Shape.MapOf(map.key(), parsed(map.value()));
         } else if (wanted instanceof Shape.Struct struct) {
             return new Shape.Struct(struct.members().stream()
-                    .map(member -> new Member(member.name(), parsed(member.shape()), true, true))
+                    .map(member -> new Member(member.name(), parsed(member.shape()), true, !isText(member.shape())))
                     .toList());
         }
         Scalar scalar = (Scalar) wanted;
@@ -106,6 +109,11 @@ record TargetTypes(String to, Action action) {
         return scalar.type() == String.class
                 ? new Scalar(String.class)
                 : new Scalar(scalar.type(), form.pattern(), scalar.precision(), scalar.scale());
+    }
+
+    /** Text that a target has asked for takes JSON's values of all kinds. */
+    private static boolean isText(Shape shape) {
+        return Shapes.innermost(shape).type() == String.class;
     }
 
     private boolean keepsColumns() {

@@ -16,7 +16,8 @@ public final class Json {
     /**
      * Reads each object as a record whose components are named as its members, keyed by its position in its file. The
      * objects may be on lines, in an array, or one after the other. A row that does not fit fails the job, as does a
-     * file in which no member matches a component.
+     * file in which no member matches a component, or that has a component only in a similar spelling. Free-form JSON is
+     * read as a {@code Map<String, Object>}, a {@code List<Object>} or an {@code Object}.
      *
      * @param path a file, a directory or a pattern
      * @throws io.rondo.api.IllegalPlan if a component cannot be a column

@@ -278,10 +278,19 @@ class AllFormatsTest {
     @EnumSource
     void typesWithoutColumnsAreRefusedWhenTheProgramIsDefined(Format format) {
         record Tree(List<Tree> children) {}
-        record Vague(Object anything) {}
+        record Vague(Number anything) {}
         assertThrows(IllegalPlan.class, () -> format.input(Tree.class));
         assertThrows(IllegalPlan.class, () -> format.output().format().forValues(Vague.class));
         assertThrows(IllegalPlan.class, () -> format.output().format().forValues(String.class));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void freeFormJsonComesBack(Format format) throws IOException {
+        record Free(long id, Object any, Map<String, Object> map) {}
+        List<Free> rows = List.of(
+                new Free(1, "2", Map.of("a", List.of(2L, "2"))), new Free(2, 2L, Map.of()), new Free(3, null, null));
+        assertEquals(rows, MemoryFile.of(format.output(), Free.class, rows).rows(format.input(Free.class)));
     }
 
     @ParameterizedTest

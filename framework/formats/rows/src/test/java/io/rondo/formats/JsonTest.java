@@ -1,4 +1,10 @@
 package io.rondo.formats;
+import java.util.HashMap;
+import io.rondo.formats.row.Column;
+import io.rondo.formats.json.RowShape;
+import io.rondo.formats.json.RowPlace;
+import io.rondo.formats.json.PlaceSearch;
+import io.rondo.api.IllegalPlan;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
@@ -154,17 +160,112 @@ class JsonTest {
 
     @Test
     void aSampleFindsTheRowsWithoutARecord() throws IOException {
-        MemoryFile file = file("{'links':[{'to':1}],'park':{'trees':[{'a':1,'b':[0.50]},{'a':'x'},{}]}}");
+        MemoryFile file = file("{'links':['a'],'park':{'trees':[{'a':1,'b':[0.50]},{'a':'x'},{}]}}");
         assertEquals(
                 new JsonSample(
                         "an array below park.trees",
-                        List.of("park", "trees"),
                         List.of(Map.of("a", 1L, "b", List.of(new BigDecimal("0.50"))), Map.of("a", "x")),
                         0),
-                JsonSample.of(new JsonFile(file, file.slice(0, file.bytes.length), Optional.empty()), 2));
-        MemoryFile lines = file("{'trees':[{}]}\n".repeat(2));
-        JsonSample sample = JsonSample.of(new JsonFile(lines, lines.slice(0, lines.bytes.length), Optional.empty()), 5);
-        assertTrue(sample.members().isEmpty() && sample.rows().size() == 2, sample.toString());
+                JsonSample.of(whole(file), PlaceSearch.in(whole(file), ""), 2));
+        assertEquals(".", place("{'trees':[{}]}\n".repeat(2), ""));
+        assertEquals(RowPlace.TOP, PlaceSearch.in(whole(new MemoryFile("a.jsonl", file("{'trees':[{}]}").bytes)), ""));
+    }
+
+    @Test
+    void noArrayIsChosenByItsLength() throws IOException {
+        String large = "{'n':'%s'},".formatted("x".repeat(1000)).repeat(5000) + "{}";
+        for (String rows : List.of("", "{}", "{},{}", large)) {
+            assertEquals("a.b", place("{'n':[1],'a':{'b':[" + rows + "]}}", ""));
+            for (String others : List.of("", "{}", "[1]")) {
+                assertInDoubt("{'a':[" + rows + "],'x':{'b':[" + others + "]}}", "--json-path a or --json-path x.b");
+            }
+        }
+        assertEquals(".", place("{'type':'Line','coordinates':[[1,2],[3,4]]}", ""));
+    }
+
+    @Test
+    void aPathChoosesTheRows() throws IOException {
+        String text = "{'a':[{}],'b.c':{'d':[[1]]}}";
+        for (String path : List.of("a", ".a", "$.a", "$.a[*]", ".a[]")) {
+            assertEquals("a", place(text, path));
+        }
+        assertEquals(".", place(text, "$"));
+        assertEquals("\"b.c\".*", place(text, "\"b.c\".*"));
+        assertEquals(
+                new RowPlace(RowShape.ARRAYS, List.of("b.c", "d")), PlaceSearch.in(whole(file(text)), "\"b.c\".d"));
+        assertThrows(IllegalPlan.class, () -> place(text, "a[0].b"));
+    }
+
+    @Test
+    void theLayoutsOfPandasAreReadOrNamed() throws IOException {
+        assertEquals("data", place("{'schema':{'fields':[{},{}],'primaryKey':['index']},'data':[{'a':1}]}", ""));
+        assertEquals("*", place("{'0':{'a':1,'b':'x'},'1':{'a':2,'b':'y'}}", ""));
+        assertEquals("*", place("{'0':{'a':1,'b':'x'}}", ""));
+        assertInDoubt("{'columns':['a'],'index':[0],'data':[[1]]}", "orient=\"split\"");
+        assertInDoubt("{'columns':['a'],'data':[]}", "orient=\"split\"");
+        assertInDoubt("{'a':{'0':1,'1':'x'}}", "orient=\"columns\"");
+        assertInDoubt("{'a':{'r1':1,'r2':2.5},'b':{'r1':'x','r2':null}}", "orient=\"columns\"");
+        assertInDoubt("{'0':{'a':1,'b':2},'1':{'a':3,'b':4}}", "orient=\"index\", give --json-path '*'");
+    }
+
+    private static void assertInDoubt(String text, String part) {
+        String message = assertThrows(IllegalPlan.class, () -> place(text, "")).getMessage();
+        assertTrue(message.contains(part), message);
+    }
+
+    private static String place(String text, String path) throws IOException {
+        return PlaceSearch.in(whole(file(text)), path).path();
+    }
+
+    private static JsonFile whole(MemoryFile file) {
+        return new JsonFile(file, file.slice(0, file.bytes.length), Optional.empty());
+    }
+
+    @Test
+    void aMisspeltComponentIsRefused() throws IOException {
+        record Order(long id, Double ammount) {}
+        record Swapped(long id, Double amuont) {}
+        record Outer(List<Order> orders) {}
+        record Excused(long id, @Column(optional = true) Double ammount) {}
+        record Home(long id, String address2, Double minPrice) {}
+        var orders = Json.rows("in", Order.class);
+        String row = "{'id':1,'amount':7.5,'address1':'a','max_price':1}\n";
+        file(row).assertRefused(orders, "no object has a member ammount for the record Order, but some have \"amount\"");
+        file("[" + row + "]").assertRefused(Json.rows("in", Swapped.class), "@Column(optional = true)");
+        file("{'orders':[" + row + "]}").assertRefused(Json.rows("in", Outer.class), "ammount");
+        assertThrows(UnreadableInput.class, () -> file(row.repeat(9)).rows(orders.format(), 100));
+
+        assertEquals(1, file(row).rows(Json.rows("in", Excused.class)).size());
+        assertEquals(1, file(row).rows(Json.rows("in", Home.class)).size());
+        String sparse = row.repeat(9) + "{'id':2,'ammount':null}\n" + row.repeat(9);
+        assertEquals(19, file(sparse).rows(orders.format(), 100).size());
+    }
+
+    @Test
+    void freeFormComponentsAreWrittenBackUnchanged() throws IOException {
+        record Event(Map<String, Object> map, List<Object> list, Object any, List<Map<String, ?>> maps) {}
+        String numbers = "[1,1.50,1e3,-0,-0.0,1E+400,0.00000001,123456789012345678901234567890,NaN]";
+        MemoryFile file = file("{'map':{'z':" + numbers + ",'a':null,'é😀':{}},'list':[2,'2',true],'any':'2','maps':[{}]}\n"
+                + "{'map':null,'list':[],'any':2,'maps':null}\n");
+        List<Event> events = file.rows(Json.rows("in", Event.class));
+        assertEquals(List.of(2L, "2", true), events.get(0).list());
+        assertEquals(1000, ((Number) ((List<?>) events.get(0).map().get("z")).get(2)).intValue());
+        assertEquals(
+                new String(file.bytes, UTF_8),
+                new String(MemoryFile.of(Json.rows("out"), Event.class, events).bytes, UTF_8));
+        file("{'map':[1]}").assertRefused(Json.rows("in", Event.class), "declare it as Object");
+    }
+
+    @Test
+    void otherTypesForFreeFormJsonNameThoseThatWork() {
+        abstract class JsonNode {}
+        record WithNode(JsonNode payload) {}
+        record WithHashMap(HashMap<String, Object> payload) {}
+        record Nested(List<Nested> children) {}
+        for (Class<?> type : List.of(WithNode.class, WithHashMap.class, Nested.class)) {
+            String message = assertThrows(IllegalPlan.class, () -> Json.rows("in", type)).getMessage();
+            assertTrue(message.contains("Map<String, Object>, a List<Object> or an Object"), message);
+        }
     }
 
     private static MemoryFile file(String text) {

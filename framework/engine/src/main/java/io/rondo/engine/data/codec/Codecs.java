@@ -172,7 +172,12 @@ public final class Codecs {
             if (use.isKey()) {
                 IgnoredCode.inKey(properties.get());
             }
-            Function<DataType, Codec<Object>> parts = part -> find(part, use, within);
+            Function<DataType, Codec<Object>> parts = part -> find(
+                    use == Use.VALUE && part.type() == Object.class && raw.getTypeParameters().length == 0
+                            ? DataType.unknown()
+                            : part,
+                    use,
+                    within);
             if (ScalaTypes.isCaseClass(raw)) {
                 if (use.isKey()) {
                     ScalaTypes.requireAllCompared(raw, properties.get().all().size());

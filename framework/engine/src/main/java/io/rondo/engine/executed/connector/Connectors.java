@@ -1,4 +1,6 @@
 package io.rondo.engine.executed.connector;
+import java.util.List;
+import io.rondo.base.text.SpellingSuggestion;
 
 import io.rondo.base.error.Finding;
 import io.rondo.base.integration.Integrations;
@@ -46,6 +48,11 @@ public final class Connectors {
     /** As {@link Json#quoteForUtf8}. */
     public static String jsonString(String text) {
         return Json.quoteForUtf8(text);
+    }
+
+    /** Whether so many changes of a character, or fewer, make one word of the other. */
+    public static boolean isNear(String word, String other, int changes) {
+        return SpellingSuggestion.nearest(word, List.of(other), changes).isPresent();
     }
 
     /** As {@link Warnings#refuse}, with the code of a {@link Finding}. */

@@ -1,4 +1,5 @@
 package io.rondo.formats.json;
+import java.util.Optional;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import io.rondo.engine.data.batch.Column;
@@ -17,6 +18,7 @@ import java.util.stream.IntStream;
  */
 final class JsonBatches implements SliceBatches {
     private final RowType<?> type;
+    private final JsonFile file;
     private final boolean fromStart;
     private final JsonFactory parsers = JsonText.parsers();
 
@@ -30,6 +32,7 @@ final class JsonBatches implements SliceBatches {
     /** @param members the path to the rows; empty if they are at the top */
     JsonBatches(JsonFile file, RowType<?> type, List<String> members, RowShape shape) throws IOException {
         this.type = type;
+        this.file = file;
         fromStart = file.slice().start() == 0;
         List<String> columns = IntStream.range(0, type.fields().size())
                 .filter(field -> !type.hasDefault(field))
@@ -75,7 +78,10 @@ final class JsonBatches implements SliceBatches {
 
     @Override
     public int nextBatch(int[] rows) throws IOException {
-        if (source == null || !source.nextBatch()) {
+        if (source == null) {
+            return -1;
+        } else if (!source.nextBatch()) {
+            refuseMisspelling();
             return -1;
         }
         objects.clear();
@@ -91,6 +97,33 @@ final class JsonBatches implements SliceBatches {
             }
         }
         return count;
+    }
+
+    /** Only a slice that has a suspicion looks at the rest of its file, and only until that is dispelled. */
+    private void refuseMisspelling() throws IOException {
+        if (source instanceof LineRows
+                && file.slice().length() < file.slice().fileLength()
+                && objects.misspelling().isPresent()) {
+            try (JsonRows all = new LineRows(file.whole(), parsers)) {
+                while (objects.misspelling().isPresent() && all.nextBatch()) {
+                    while (skipsRow(all)) {
+                        // The objects note the names that they meet.
+                    }
+                }
+            }
+        }
+        Optional<BadValue> refusal = objects.misspelling();
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+    }
+
+    private boolean skipsRow(JsonRows all) throws IOException {
+        try {
+            return all.next(0, reader);
+        } catch (BadValue ofAnotherSlice) {
+            return true;
+        }
     }
 
     @Override

@@ -50,6 +50,14 @@ final class JsonHead {
         return ByteScan.indexOf('\n', bytes, 0, length) >= 0;
     }
 
+    private String opening() {
+        return new String(bytes, 0, Math.min(length, OPENING_BYTES), StandardCharsets.ISO_8859_1);
+    }
+
+    boolean isArray() {
+        return opening().stripLeading().startsWith("[");
+    }
+
     JsonParser parser() throws IOException {
         return parsers.createParser(bytes, 0, length);
     }
@@ -59,11 +67,10 @@ final class JsonHead {
      * seems to go on in the next, but does not make a whole object with it.
      */
     boolean hasLines() throws IOException {
-        String opening = new String(bytes, 0, Math.min(length, OPENING_BYTES), StandardCharsets.ISO_8859_1);
         if (converted
                 || !hasLineFeed()
-                || opening.stripLeading().startsWith("[")
-                || INDENTED.matcher(opening).lookingAt()) {
+                || isArray()
+                || INDENTED.matcher(opening()).lookingAt()) {
             return false;
         }
         int end = length;

@@ -47,13 +47,10 @@ public final class JsonInput<R> extends RowInput<R> implements Configurable<Long
 
     @Override
     protected List<String> names(InputFile file, FileSlice whole, RowType<R> columns) throws IOException {
-        JsonSample sample = JsonSample.of(new JsonFile(file, whole, charset), SAMPLE_ROWS);
-        return sample.members().equals(members)
-                ? sample.rows().stream()
-                        .flatMap(row -> row.keySet().stream())
-                        .distinct()
-                        .toList()
-                : List.of();
+        return JsonSample.of(new JsonFile(file, whole, charset), new RowPlace(shape, members), SAMPLE_ROWS).rows().stream()
+                .flatMap(row -> row.keySet().stream())
+                .distinct()
+                .toList();
     }
 
     @Override

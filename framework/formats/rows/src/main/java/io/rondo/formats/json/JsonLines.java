@@ -1,4 +1,5 @@
 package io.rondo.formats.json;
+import io.rondo.formats.row.StoredValues;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -23,6 +24,8 @@ final class JsonLines implements RowEncoding.RowByRow {
     private static final int MAX_DOUBLE_CHARS = 32;
 
     private final RowType.Field[] fields;
+    private final boolean[] documents;
+    private final EmbeddedJson embedded = new EmbeddedJson();
     private final boolean nullForNonFinite;
     private final JsonGenerator json;
     private final ByteOutput text = new ByteOutput(64);
@@ -31,6 +34,10 @@ final class JsonLines implements RowEncoding.RowByRow {
     JsonLines(RowType<?> type, boolean nullForNonFinite, OutputStream out) throws IOException {
         this.nullForNonFinite = nullForNonFinite;
         fields = type.fields().toArray(new RowType.Field[0]);
+        documents = new boolean[fields.length];
+        for (int i = 0; i < fields.length; i++) {
+            documents[i] = fields[i].type() instanceof ScalarType scalar && scalar.isDocument();
+        }
         json = new JsonFactory().createGenerator(out).setRootValueSeparator(null);
     }
 
@@ -41,7 +48,7 @@ final class JsonLines implements RowEncoding.RowByRow {
             Column column = components[i];
             json.writeFieldName(fields[i].name());
             try {
-                if (isUnicodeText(column, row)) {
+                if (!documents[i] && isUnicodeText(column, row)) {
                     json.writeUTF8String(column.packed.bytes, column.start(row), column.length(row));
                 } else if (column.numbers == null || column.compact != null) {
                     value(fields[i].type(), column.get(row, Object.class));
@@ -77,6 +84,11 @@ final class JsonLines implements RowEncoding.RowByRow {
     private void value(ColumnType type, Object value) throws IOException {
         if (value == null) {
             json.writeNull();
+        } else if (type instanceof ScalarType scalar && scalar.isDocument()) {
+            // Reading checks the text, and drops its white space.
+            String line = String.valueOf(embedded.read((String) value, scalar));
+            StoredValues.requireUnicode(line);
+            json.writeRawValue(line);
         } else if (type instanceof ScalarType scalar) {
             scalar(scalar, value);
         } else if (type instanceof ListType list) {

@@ -1,4 +1,9 @@
 package io.rondo.formats.json;
+import java.util.Locale;
+import java.util.Optional;
+import io.rondo.engine.data.bytecode.GeneratedClass;
+import io.rondo.engine.executed.connector.Connectors;
+import io.rondo.engine.recorded.Advice;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -44,11 +49,25 @@ final class JsonObjects {
 
     private static final Match SKIPPED = new Match(-1, MISSING);
 
+    /** Shorter names are all much alike. */
+    private static final int MIN_MISSPELT = 4;
+
+    private static final Advice LARGER_SAMPLE = new Advice(
+            "Take a larger sample, as with Rows.read(plan, path, \"\", 1_000_000), or read this file apart",
+            "Take a larger sample with --sample, or read this file apart");
+
     private final RowType<?> type;
     private final Class<?>[] classes;
     private final boolean[] unusedStrings;
     private final Column[] columns;
     private final TextColumn[] texts;
+
+    /** By field: a bit for each token whose text its {@link TextColumn} reads. */
+    private final int[] textTokens;
+
+    /** The fields for which some object has had a member. */
+    private final BitSet present = new BitSet();
+
     private final Map<String, Match> matches = new HashMap<>();
     private final Map<RowType<?>, JsonObjects> nested = new HashMap<>();
     private final byte[] shortText = new byte[SHORT_TEXT + TextColumn.PADDING];
@@ -66,6 +85,7 @@ final class JsonObjects {
         unusedStrings = new boolean[width];
         columns = new Column[width];
         texts = new TextColumn[width];
+        textTokens = new int[width];
         found = new byte[width];
         failures = new BadValue[width];
         for (int field = 0; field < columns.length; field++) {
@@ -74,6 +94,9 @@ final class JsonObjects {
             columns[field] = Column.of(classes[field], rows);
             if (type.fields().get(field).type() instanceof ScalarType scalar && !scalar.isDocument()) {
                 texts[field] = new TextColumn(scalar, columns[field], width);
+                for (JsonToken token : JsonToken.values()) {
+                    textTokens[field] |= isText(token, texts[field]) && !changesKind(token, scalar) ? 1 << token.ordinal() : 0;
+                }
             }
         }
     }
@@ -122,9 +145,7 @@ final class JsonObjects {
             }
         }
         if (unknown != null) {
-            throw new BadValue(
-                            "the sample from which the columns were found lacks it. Take a larger sample, or read this file apart")
-                    .in(unknown);
+            throw unlikeSample("the sample from which the columns were found lacks it").in(unknown);
         }
         for (int field = 0; field < columns.length; field++) {
             if (found[field] == MISSING) {
@@ -133,6 +154,51 @@ final class JsonObjects {
                 throw failures[field];
             }
         }
+    }
+
+    private static BadValue unlikeSample(String problem) {
+        return LARGER_SAMPLE.on(new BadValue(problem + ". " + LARGER_SAMPLE));
+    }
+
+    /** Whether a value is of another kind than those from which its type was guessed. */
+    boolean changesKind(JsonToken token, ScalarType wanted) {
+        if (!wanted.isGuess() || !refusesOthers()) {
+            return false;
+        } else if (Number.class.isAssignableFrom(wanted.javaClass())) {
+            return !token.isNumeric();
+        }
+        return wanted.kind() == ScalarType.Kind.BOOLEAN ? !token.isBoolean() : token != JsonToken.VALUE_STRING;
+    }
+
+    /** The refusal of a component that no object so far has had, while one had an unread member of nearly its name. */
+    Optional<BadValue> misspelling() {
+        if (GeneratedClass.of(type.javaClass()).isPresent()) {
+            return Optional.empty();
+        }
+        for (int field = present.nextClearBit(0); field < columns.length; field = present.nextClearBit(field + 1)) {
+            RowType.Field absent = type.fields().get(field);
+            for (Map.Entry<String, Match> member : matches.entrySet()) {
+                if (!absent.optional()
+                        && !type.hasDefault(field)
+                        && member.getValue().field() < 0
+                        && resemble(absent.name(), member.getKey())) {
+                    return Optional.of(new BadValue("no object has a member " + absent.name() + " for " + type
+                            + ", but some have " + Connectors.jsonString(member.getKey())
+                            + ". Rename the component, or if a file may lack it, annotate it with @Column(optional = true)"));
+                }
+            }
+        }
+        return nested.values().stream().flatMap(inner -> inner.misspelling().stream()).findFirst();
+    }
+
+    /** One letter differs, or two have changed places. Names such as address1 and address2 each have their own right. */
+    private static boolean resemble(String component, String member) {
+        String one = component.toLowerCase(Locale.ROOT).replaceAll("\\P{L}", "");
+        String other = member.toLowerCase(Locale.ROOT).replaceAll("\\P{L}", "");
+        boolean sameLetters = Arrays.equals(one.chars().sorted().toArray(), other.chars().sorted().toArray());
+        return Math.max(one.length(), other.length()) >= MIN_MISSPELT
+                && !one.equals(other)
+                && Connectors.isNear(one, other, sameLetters ? 2 : 1);
     }
 
     /** Whether a member without a field makes a bad row. */
@@ -147,6 +213,9 @@ final class JsonObjects {
             match = field < 0
                     ? SKIPPED
                     : new Match(field, type.fields().get(field).name().equals(name) ? BY_EQUAL_NAME : BY_SIMILAR_NAME);
+            if (field >= 0) {
+                present.set(field);
+            }
             if (matches.size() < MAX_KNOWN_NAMES) {
                 matches.put(name, match);
             }
@@ -173,15 +242,17 @@ final class JsonObjects {
         return unusedStrings[field];
     }
 
-    /** What reads a field from the text of such a token, or null. A number has no pattern, and a whole one is no Base64. */
+    /** What reads a field from the text of such a token, or null. */
     TextColumn textColumn(int field, JsonToken token) {
-        TextColumn text = texts[field];
-        boolean isText = text != null
-                && token.isScalarValue()
+        return (textTokens[field] & 1 << token.ordinal()) != 0 ? texts[field] : null;
+    }
+
+    /** A number has no pattern, and a whole one is no Base64. */
+    private static boolean isText(JsonToken token, TextColumn text) {
+        return token.isScalarValue()
                 && token != JsonToken.VALUE_NULL
                 && !(token.isNumeric() && text.hasPattern())
                 && !(token == JsonToken.VALUE_NUMBER_INT && text.holdsBytes());
-        return isText ? text : null;
     }
 
     /** Copies the token's text and returns its length; -1 if it is long or not ASCII. */
@@ -209,6 +280,11 @@ final class JsonObjects {
         JsonToken token = parser.currentToken();
         if (token == JsonToken.VALUE_NULL) {
             return null;
+        } else if (wanted instanceof ScalarType scalar && changesKind(token, scalar) && !isWord(parser, scalar)) {
+            String kind = token.isStructStart()
+                    ? (token == JsonToken.START_ARRAY ? "an array" : "an object")
+                    : token.isNumeric() ? "a number" : token.isBoolean() ? "a boolean" : "a string";
+            throw unlikeSample(kind + " cannot be read as " + wanted + " without a change");
         } else if (token.isScalarValue() && wanted instanceof ScalarType scalar && !scalar.isDocument()) {
             return scalar(parser, scalar);
         } else if (wanted instanceof ScalarType scalar && scalar.kind() == ScalarType.Kind.STRING) {
@@ -234,6 +310,13 @@ final class JsonObjects {
         throw BadValue.mismatch(
                 token.isScalarValue() ? "a single value" : token == JsonToken.START_ARRAY ? "an array" : "an object",
                 wanted);
+    }
+
+    /** JSON has only strings for the doubles that are not finite. */
+    private static boolean isWord(JsonParser parser, ScalarType wanted) throws IOException {
+        return wanted.kind() == ScalarType.Kind.DOUBLE
+                && parser.currentToken() == JsonToken.VALUE_STRING
+                && parser.getText().matches("(?i)[+-]?(nan|inf(inity)?)");
     }
 
     private static Object scalar(JsonParser parser, ScalarType type) throws IOException {

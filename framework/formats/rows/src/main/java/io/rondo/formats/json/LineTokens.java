@@ -9,10 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * Finds the tokens of a line in its bytes. It takes only what Jackson is certain to take: strict JSON and NaN, in valid
- * UTF-8 and within the parser's limits. For all else it throws a {@link BadValue} that nobody is to see.
+ * Finds the tokens of a line in its bytes. It takes only what Jackson is certain to take: strict JSON and NaN,
+ * within the parser's limits. For all else it throws a {@link BadValue} that nobody is to see.
  *
- * <p>It checks no bounds. The line must end in a line feed, which is part of no token, and a word must follow that.
+ * <p>It checks no bounds. The line must be valid UTF-8 and end in a line feed, which is part of no token, and a word must follow that.
  */
 final class LineTokens {
     private static final long EACH_BYTE = 0x0101010101010101L;
@@ -202,25 +202,12 @@ final class LineTokens {
         if (bytes[from] == '\\') {
             return afterEscape(from);
         }
-        int next = from;
-        do {
-            next += sequenceLength((int) ByteScan.word(bytes, next));
-        } while (bytes[next] < 0);
-        return next;
-    }
-
-    /** The length of the sequence of UTF-8 in the lowest bytes. It must not be overlong, a surrogate or too large. */
-    private static int sequenceLength(int word) {
-        if ((word & 0xC0E0) == 0x80C0) {
-            require((word & 0x1E) != 0);
-            return 2;
-        } else if ((word & 0xC0C0F0) == 0x8080E0) {
-            require((word & 0x200F) != 0 && (word & 0x200F) != 0x200D);
-            return 3;
+        require(bytes[from] < 0); // and so no control character
+        int next = from + 1;
+        while (bytes[next] < 0) {
+            next++;
         }
-        int plane = (word & 7) << 2 | (word >>> 12 & 3);
-        require((word & 0xC0C0C0F8) == 0x808080F0 && plane >= 1 && plane <= 16);
-        return 4;
+        return next;
     }
 
     private int afterEscape(int from) {

@@ -22,6 +22,8 @@ public record NestedJson(UnaryOperator<String> texts) {
             StringJoiner array = new StringJoiner(",", "[", "]");
             list.elements(value).forEach(element -> array.add(of(list.element(), element)));
             return array.toString();
+        } else if (type instanceof ScalarType scalar && scalar.isDocument()) {
+            return texts.apply((String) value);
         } else if (type instanceof ScalarType) {
             boolean literal = value instanceof Boolean || (value instanceof Number number && isFinite(number));
             return literal ? ScalarType.format(value) : quoted(value);

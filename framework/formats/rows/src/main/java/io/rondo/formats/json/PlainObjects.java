@@ -1,4 +1,5 @@
 package io.rondo.formats.json;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 
 import com.fasterxml.jackson.core.JsonToken;
 import io.rondo.formats.json.JsonObjects.Match;
@@ -104,7 +105,7 @@ final class PlainObjects implements LineRows.Shortcut {
     private Object value(JsonToken token, ColumnType wanted) {
         if (token == JsonToken.VALUE_NULL) {
             return null;
-        } else if (token.isScalarValue() && wanted instanceof ScalarType scalar && !scalar.isDocument()) {
+        } else if (token.isScalarValue() && wanted instanceof ScalarType scalar && !objects.changesKind(token, scalar)) {
             return scalar(token, scalar);
         } else if (token == JsonToken.START_OBJECT && wanted instanceof RowType<?> record) {
             PlainObjects inner = nested(record);
@@ -128,7 +129,11 @@ final class PlainObjects implements LineRows.Shortcut {
 
     private Object scalar(JsonToken token, ScalarType wanted) {
         String text = tokens.text();
-        if (token == JsonToken.VALUE_NUMBER_INT
+        if (wanted.isDocument()) {
+            return token == JsonToken.VALUE_STRING
+                    ? '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"'
+                    : text;
+        } else if (token == JsonToken.VALUE_NUMBER_INT
                 && (text.length() <= LONG_DIGITS || new BigInteger(text).bitLength() < Long.SIZE)) {
             return wanted.fromLong(Long.parseLong(text));
         } else if (token == JsonToken.VALUE_NUMBER_FLOAT && !wanted.pattern().isEmpty()) {

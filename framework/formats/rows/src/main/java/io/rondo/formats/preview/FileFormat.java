@@ -1,4 +1,5 @@
 package io.rondo.formats.preview;
+import io.rondo.formats.json.PlaceSearch;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
@@ -90,7 +91,7 @@ public enum FileFormat {
             return JSON;
         } else if (name.matches(".*\\.(csv|tsv|psv)(\\.\\w+)?") || request.namesDialect()) {
             return CSV;
-        } else if (isJson(new JsonFile(file, slice, Optional.of(charset)), head)) {
+        } else if (isJson(new JsonFile(file, slice, Optional.of(charset)), head, request.part())) {
             return JSON;
         } else if (isTextOutput(slice)) {
             return hasEvenTabs(LineColumn.firstLines(file, slice, request, TRIED_ROWS)) ? CSV : TEXT;
@@ -143,10 +144,10 @@ public enum FileFormat {
                 .anyMatch(line -> line.matches("[^,]{0,40}\\d\\d:\\d\\d:\\d\\d,\\d{3}[\\s\\]|:].*"));
     }
 
-    private static boolean isJson(JsonFile file, String head) throws IOException {
+    private static boolean isJson(JsonFile file, String head, String path) throws IOException {
         try { // white space, the bytes of a byte order mark and the zeros of UTF-16 may come first
             return head.matches("(?s)[\\s\\x00\\xbb\\xbf\\xef\\xfe\\xff]*+[{\\[].*")
-                    && !JsonSample.of(file, 1).rows().isEmpty();
+                    && !JsonSample.of(file, PlaceSearch.in(file, path), 1).rows().isEmpty();
         } catch (UnreadableInput | BadValue notJson) {
             return false;
         }

@@ -1,4 +1,7 @@
 package io.rondo.formats.preview;
+import io.rondo.formats.json.PlaceSearch;
+import io.rondo.formats.json.RowPlace;
+import java.time.temporal.Temporal;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
@@ -25,10 +28,14 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
     /** An object with more names than these is taken for a map. */
     private static final int MAX_MEMBERS = 100;
 
-    /** A String reads any value as its JSON text. */
-    private static final Shape.Scalar ANY = new Shape.Scalar(String.class);
+    private static final Shape.Scalar TEXT = new Shape.Scalar(String.class);
 
     private final Values rows = new Values();
+    private RowPlace place;
+
+    /** The last file in which the rows were searched. */
+    private FileSlice searched;
+
     private JsonSample first;
     private JsonSample current;
 
@@ -38,7 +45,14 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
 
     @Override
     List<Map<String, Object>> read(InputFile file, FileSlice slice, int maxRows) throws IOException {
-        current = JsonSample.of(new JsonFile(file, slice, TextCharset.named(request.settings())), maxRows);
+        var json = new JsonFile(file, slice, TextCharset.named(request.settings()));
+        if (place == null) {
+            place = PlaceSearch.in(json, request.part());
+        } else if (!slice.equals(searched) && request.part().isEmpty()) {
+            PlaceSearch.confirm(json, place);
+        }
+        searched = slice;
+        current = JsonSample.of(json, place, maxRows);
         first = first == null ? current : first;
         return current.rows();
     }
@@ -61,30 +75,21 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
 
     @Override
     Shape.Struct guess(boolean allRows, Consumer<Note> notes) {
-        doubt().ifPresent(notes);
-        return rows.struct("", 0, allRows, notes);
-    }
-
-    private Optional<Note> doubt() {
-        if (first.rowShape() == RowShape.MEMBERS) {
-            return Optional.of(Note.notice("There is a row for each member, and _key has its name."
+        String below = RecordSource.literal(place.path());
+        if (place.shape() == RowShape.MEMBERS) {
+            notes.accept(Note.notice("There is a row for each member, and _key has its name."
                     + forAuthors(" Json.rows reads the whole object as one row.")));
-        } else if (first.rowShape() == RowShape.ARRAYS) {
-            return Optional.of(
-                    Note.notice("There is a row for each array, also for a first one that names the columns."));
-        } else if (!first.members().isEmpty()) {
-            return Optional.of(Note.warning(
-                    "The rows are the objects below " + RecordSource.literal(String.join(".", first.members()))
-                            + ", and the rest of the file is left out."
-                            + forAuthors(" Without that name, Json.rows reads the whole object as one row.")));
+        } else if (place.shape() == RowShape.ARRAYS) {
+            notes.accept(Note.notice("There is a row for each array, also for a first one that names the columns."));
+        } else if (!place.members().isEmpty() && request.part().isEmpty()) {
+            notes.accept(
+                    rows.objects == 0
+                            ? Note.refusal("The array " + below + " has no rows, and so no columns. " + PlaceSearch.otherWays())
+                            : Note.warning("The rows are the objects below " + below
+                                    + ", and the rest of the file is left out. --json-path chooses other rows."
+                                    + forAuthors(" Without that name, Json.rows reads the whole object as one row.")));
         }
-        boolean byColumn = first.rows().size() == 1
-                && first.rows().get(0).values().stream()
-                        .allMatch(value -> value instanceof Map<?, ?> column && column.containsKey("0"));
-        return Optional.of(Note.notice(
-                        "The file is one row. It seems to have an object for each column, as pandas writes by default. Write it"
-                                + " with orient=\"records\" instead."))
-                .filter(any -> byColumn);
+        return rows.struct("", 0, allRows, notes);
     }
 
     private String forAuthors(String advice) {
@@ -98,9 +103,9 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
 
     @Override
     String input(String path) {
-        return first.members().stream()
+        return place.members().stream()
                 .map(member -> ", " + RecordSource.literal(member))
-                .collect(Collectors.joining("", "Json." + first.rowShape().method() + "(" + path + ", Row.class", ")"));
+                .collect(Collectors.joining("", "Json." + place.shape().method() + "(" + path + ", Row.class", ")"));
     }
 
     @Override
@@ -116,6 +121,7 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
         private long objects;
         private long arrays;
         private long scalars;
+        private long strings;
 
         void add(Object value) {
             if (value instanceof Map<?, ?> object) {
@@ -128,6 +134,7 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
                 array.forEach(elements::add);
             } else if (value instanceof String text) {
                 scalars++;
+                strings++;
                 scalar.addQuoted(text);
             } else if (value != null) {
                 scalars++;
@@ -137,27 +144,38 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
 
         private Shape shape(String path, int depth, boolean allRows, long places, Consumer<Note> notes) {
             if (objects + arrays == 0) {
-                return scalar.result(
-                        allRows && scalars == places,
-                        doubt -> notes.accept((depth == 0 ? doubt : doubt.nested()).about(path, request)));
+                List<Doubt> doubts = new ArrayList<>();
+                Shape.Scalar guess = scalar.result(allRows && scalars == places, doubts::add);
+                if (strings == 0 || strings == scalars) {
+                    doubts.forEach(doubt -> notes.accept((depth == 0 ? doubt : doubt.nested()).about(path, request)));
+                }
+                // Texts and times are written as strings, which would change a number or a boolean.
+                boolean quoted = guess.equals(TEXT) || Temporal.class.isAssignableFrom(guess.type());
+                return quoted && strings < scalars ? Shape.DOCUMENT : guess;
             } else if (depth >= ReadableColumns.MAX_DEPTH - 1) {
                 notes.accept(Note.notice("The column " + RecordSource.literal(path)
                         + " is left as JSON text, since it is nested too deeply."));
-                return ANY;
+                return Shape.DOCUMENT;
             } else if (objects + scalars == 0) {
                 return new Shape.ListOf(elements.shape(path, depth + 1, allRows, -1, notes));
             } else if (arrays + scalars > 0) {
-                return ANY;
+                return Shape.DOCUMENT;
             }
             return members.isEmpty() || members.size() > MAX_MEMBERS
-                    ? new Shape.MapOf(ANY, ANY)
+                    ? new Shape.MapOf(TEXT, hasOnlyStrings() ? TEXT : Shape.DOCUMENT)
                     : struct(path + ".", depth + 1, allRows, notes);
+        }
+
+        private boolean hasOnlyStrings() {
+            return members.values().stream().anyMatch(member -> member.strings > 0)
+                    && members.values().stream()
+                            .allMatch(member -> member.objects + member.arrays + member.scalars == member.strings);
         }
 
         Shape.Struct struct(String prefix, int depth, boolean allRows, Consumer<Note> notes) {
             List<Shape.Member> found = new ArrayList<>();
-            members.forEach((name, place) ->
-                    found.add(new Shape.Member(name, place.shape(prefix + name, depth, allRows, objects, notes))));
+            members.forEach((name, values) ->
+                    found.add(new Shape.Member(name, values.shape(prefix + name, depth, allRows, objects, notes))));
             return new Shape.Struct(found);
         }
     }
@@ -167,7 +185,7 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
         return new TableLayout(
                 FileFormat.JSON,
                 CsvOptions.DEFAULT,
-                Stream.concat(Stream.of(first.rowShape().name()), first.members().stream())
+                Stream.concat(Stream.of(place.shape().name()), place.members().stream())
                         .toList());
     }
 }

@@ -75,7 +75,7 @@ public record Preview(
      * @param format empty to find it
      * @param csvOptions the value of the setting {@code rondo.csv}
      * @param rowsToGuess from how many rows types are guessed; if empty, from as many as take little time
-     * @param sheet of a workbook; empty for the first
+     * @param part a workbook's sheet, or the path to the rows of JSON; empty to find it
      * @param lossless whether the types are used unseen, and so must change no value; otherwise they are proposed for a record
      */
     public record Request(
@@ -84,7 +84,7 @@ public record Preview(
             String csvOptions,
             int rowsToShow,
             OptionalInt rowsToGuess,
-            String sheet,
+            String part,
             boolean lossless) {
         public Request(
                 String path,
@@ -92,8 +92,8 @@ public record Preview(
                 String csvOptions,
                 int rowsToShow,
                 OptionalInt rowsToGuess,
-                String sheet) {
-            this(path, format, csvOptions, rowsToShow, rowsToGuess, sheet, false);
+                String part) {
+            this(path, format, csvOptions, rowsToShow, rowsToGuess, part, false);
         }
 
         Map<String, String> settings() {

@@ -27,7 +27,7 @@ final class SheetColumns extends CsvColumns {
 
     SheetColumns(Preview.Request request) {
         super(request, request.csvOptions());
-        sheet = request.sheet();
+        sheet = request.part();
     }
 
     @Override
@@ -64,7 +64,7 @@ final class SheetColumns extends CsvColumns {
                     .map(RecordSource::literal)
                     .collect(Collectors.joining(", "));
             notes.accept(new Note(
-                    request.sheet().isEmpty() ? Note.Level.WARNING : Note.Level.NOTICE,
+                    request.part().isEmpty() ? Note.Level.WARNING : Note.Level.NOTICE,
                     "Only the sheet " + RecordSource.literal(sheet) + " is read. See another with --sheet: " + others
                             + "."));
         }

@@ -1,4 +1,12 @@
 package io.rondo.formats.preview;
+import io.rondo.plan.format.TextCharset;
+import io.rondo.api.io.InputFile;
+import io.rondo.engine.executed.io.SplitReader.Opener;
+import io.rondo.api.io.FileSlice;
+import io.rondo.formats.json.JsonFile;
+import io.rondo.formats.json.PlaceSearch;
+import io.rondo.formats.json.RowPlace;
+import java.io.IOException;
 
 import io.rondo.formats.avro.AvroInput;
 import io.rondo.formats.csv.CsvInput;
@@ -33,12 +41,37 @@ public record TableLayout(FileFormat format, CsvOptions options, List<String> pl
         return switch (format) {
             case CSV -> new CsvInput<>(type, options);
             case EXCEL -> new SheetInput<>(type, place.get(0), options);
-            case JSON -> new JsonInput<>(type, place.subList(1, place.size()), RowShape.valueOf(place.get(0)));
+            case JSON -> new JsonInput<>(type, ofJson().members(), ofJson().shape());
             case PARQUET -> new ParquetInput<>(type, Where.ALL);
             case AVRO -> new AvroInput<>(RowType.of(type));
             case ORC -> new OrcInput<>(RowType.of(type));
             case TEXT -> throw new IllegalStateException("lines of text are no rows");
         };
+    }
+
+    /** Throws {@link io.rondo.api.IllegalPlan} if the rows of a later file of JSON may lie elsewhere. */
+    public void confirm(FileSlice file, Opener opener, Preview.Request request) throws IOException {
+        if (format == FileFormat.JSON && place.size() > 1) {
+            try (InputFile opened = opener.open(file)) {
+                PlaceSearch.confirm(new JsonFile(opened, file, TextCharset.named(request.settings())), ofJson());
+            }
+        }
+    }
+
+    /** The request for a file that is read in this layout, whatever it would seem to be alone. */
+    public Preview.Request forOtherFiles(Preview.Request request) {
+        return new Preview.Request(
+                request.path(),
+                request.format(),
+                request.csvOptions(),
+                request.rowsToShow(),
+                request.rowsToGuess(),
+                format == FileFormat.JSON ? ofJson().path() : request.part(),
+                request.lossless());
+    }
+
+    private RowPlace ofJson() {
+        return new RowPlace(RowShape.valueOf(place.get(0)), place.subList(1, place.size()));
     }
 
     /** The form in which it is stored with a job. */

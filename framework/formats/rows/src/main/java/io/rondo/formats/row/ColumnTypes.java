@@ -15,6 +15,7 @@ import java.util.Set;
 /** Finds the column type of one component of a record, a bean or a data class. */
 final class ColumnTypes {
     private static final int MAX_DEPTH = 64;
+    private static final String FREE_FORM = " Free-form JSON is a Map<String, Object>, a List<Object> or an Object.";
 
     private final Class<?> owner;
     private final Component component;
@@ -38,7 +39,7 @@ final class ColumnTypes {
         if (depth > MAX_DEPTH) {
             throw new IllegalPlan("The " + (type.isRecord() ? "record " : "class ") + type.getName()
                     + " contains itself, so it has no fixed columns."
-                    + " Put the nested values into a list of another type.");
+                    + " Put the nested values into a list of another type." + FREE_FORM);
         }
         Map<TypeVariable<?>, DataType> bound = new HashMap<>(record.bindings());
         for (Class<?> level = type; level != Object.class; level = level.getSuperclass()) {
@@ -63,7 +64,7 @@ final class ColumnTypes {
             throw refusal("needs a precision of 1 or more, and a scale from 0 to the precision.");
         }
         DataType type = DataType.of(component.generic(), bound);
-        StoredForm form = StoredForm.of(component.type(), owner);
+        StoredForm form = StoredForm.of(component, owner);
         if (form != null) {
             type = form.type();
         } else if (component.type() == Optional.class && !type.arguments().isEmpty()) {
@@ -72,10 +73,11 @@ final class ColumnTypes {
             throw refusal("has the type parameter " + component.generic()
                     + ", of which Java keeps nothing. Map the values to a record without type parameters.");
         }
+        ColumnType values = of(type, hasDefault ? type.type() : component.type());
         return new RowType.Field(
                 column == null || column.value().isEmpty() ? component.name() : column.value(),
                 component.name(),
-                of(type, hasDefault ? type.type() : component.type()),
+                StoredForm.isFree(component.generic()) ? ((ScalarType) values).asDocument() : values,
                 optional || hasDefault);
     }
 
@@ -106,7 +108,7 @@ final class ColumnTypes {
             }
         }
         throw refusal("holds " + type + ", which no column can. Use numbers, text, enums, times, UUID, URI, byte[],"
-                + " or records, beans, arrays, List, Set and Map of them, or register a ValueCodec for it.");
+                + " or records, beans, arrays, List, Set and Map of them, or register a ValueCodec for it." + FREE_FORM);
     }
 
     private RowType<?> nested(DataType type) {
@@ -114,7 +116,7 @@ final class ColumnTypes {
             RowClass.of(type.type());
         } catch (IllegalPlan e) {
             throw refusal(
-                    "holds " + type + ". " + e.getMessage() + " If it is not yours, register a ValueCodec for it.");
+                    "holds " + type + ". " + e.getMessage() + " If it is not yours, register a ValueCodec for it." + FREE_FORM);
         }
         return new RowType<>(type.type(), fields(type, depth + 1));
     }

@@ -92,9 +92,8 @@ public final class RowType<R> implements ColumnType {
         rowClass = javaClass == Object[].class ? null : RowClass.of(javaClass);
         forms = new StoredForm[rowClass == null ? 0 : rowClass.components().size()];
         for (int i = 0; i < forms.length; i++) {
-            Class<?> declared = rowClass.components().get(i).type();
-            wrapped.set(i, declared == Optional.class);
-            forms[i] = StoredForm.of(declared, javaClass);
+            wrapped.set(i, rowClass.components().get(i).type() == Optional.class);
+            forms[i] = StoredForm.of(rowClass.components().get(i), javaClass);
         }
         converts = !wrapped.isEmpty() || Arrays.stream(forms).anyMatch(Objects::nonNull);
     }

@@ -132,7 +132,7 @@ public final class ScalarType implements ColumnType {
         this.scale = digits != null ? digits.scale() : javaClass == BigDecimal.class ? DEFAULT_SCALE : 0;
     }
 
-    private ScalarType(ScalarType other, int precision, int scale) {
+    private ScalarType(ScalarType other, int precision, int scale, boolean isDocument) {
         this.declared = other.declared;
         this.javaClass = other.javaClass;
         this.kind = other.kind;
@@ -140,19 +140,23 @@ public final class ScalarType implements ColumnType {
         this.isKey = other.isKey;
         this.strict = other.strict;
         this.ofTarget = other.ofTarget;
-        this.isDocument = other.isDocument;
+        this.isDocument = isDocument;
         this.isTimeText = other.isTimeText;
         this.origin = other.origin;
         this.parser = other.parser;
         this.typedParser = other.typedParser;
         this.precision = precision;
         this.scale = scale;
-        this.hasDeclaredDigits = true;
+        this.hasDeclaredDigits = !isDocument;
     }
 
     /** The same type with the digits of a table's column, in place of those of {@link Decimal}. */
     public ScalarType withDigits(int precision, int scale) {
-        return new ScalarType(this, precision, scale);
+        return new ScalarType(this, precision, scale, isDocument);
+    }
+
+    ScalarType asDocument() {
+        return new ScalarType(this, precision, scale, true);
     }
 
     public Kind kind() {
@@ -192,6 +196,11 @@ public final class ScalarType implements ColumnType {
     /** See {@link Lossless}. */
     public boolean isLossless() {
         return origin == Origin.INFERENCE;
+    }
+
+    /** Whether a sample has given the type, and neither a person nor a target. */
+    public boolean isGuess() {
+        return isLossless() && !ofTarget;
     }
 
     /** See {@link TargetForm#DOCUMENT}. */
@@ -243,7 +252,7 @@ public final class ScalarType implements ColumnType {
         String bare = kind == Kind.STRING || javaClass == Character.class ? text : TextParsers.stripped(text);
         try {
             Object value = chosen.parse(bare, style);
-            UnfitText.require(!isLossless() || ofTarget || !Losses.changes(bare, style, value));
+            UnfitText.require(!isGuess() || kind == Kind.STRING || !Losses.changes(bare, style, value));
             return value;
         } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
             if (meansNull(bare) && !(isLossless() && Losses.changes(text, style, null))) {

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * @param infinite whether dates and timestamps may be "infinity" and "-infinity", and decimals also "NaN"
  */
 public record TargetForm(boolean asInSql, boolean infinite) {
-    /** In the place of a String's pattern: the text is JSON. From a file of JSON it is the value as it stands, with its quotes. */
+    /** In the place of a String's pattern: the text is JSON. A file of JSON has the value itself, so a string's text has its quotes. */
     public static final String DOCUMENT = "<target json>";
 
     /** In the place of a String's pattern: the text is a time, which a database's sink reads. */

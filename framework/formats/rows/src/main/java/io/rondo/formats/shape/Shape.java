@@ -1,4 +1,5 @@
 package io.rondo.formats.shape;
+import io.rondo.formats.row.TargetForm;
 
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
@@ -10,6 +11,9 @@ import java.util.stream.Collectors;
 
 /** The Java type as which a column can be read. */
 public sealed interface Shape {
+    /** Any value of JSON, as its text. */
+    Scalar DOCUMENT = new Scalar(String.class, TargetForm.DOCUMENT, 0, 0);
+
     /**
      * @param type a primitive if no value is null
      * @param pattern for {@code @Column}, or the empty string

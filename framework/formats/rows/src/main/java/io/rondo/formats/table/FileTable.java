@@ -52,11 +52,11 @@ public final class FileTable {
             String path,
             Optional<FileFormat> format,
             OptionalInt sample,
-            String sheet,
+            String part,
             Map<String, String> settings,
             Consumer<Note> notes)
             throws IOException {
-        return survey(path, format, sample, sheet, settings, notes, file -> false)
+        return survey(path, format, sample, part, settings, notes, file -> false)
                 .table();
     }
 
@@ -65,7 +65,7 @@ public final class FileTable {
             String path,
             Optional<FileFormat> format,
             OptionalInt sample,
-            String sheet,
+            String part,
             Map<String, String> settings,
             Consumer<Note> notes,
             Predicate<FileSlice> isRead)
@@ -77,7 +77,7 @@ public final class FileTable {
         }
         Opener opener = file -> storages.apply(file.uri()).open(file);
         String options = settings.getOrDefault(GridOptions.SETTING, "");
-        Preview preview = Preview.of(files, opener, new Preview.Request(path, format, options, 0, sample, sheet, true));
+        Preview preview = Preview.of(files, opener, new Preview.Request(path, format, options, 0, sample, part, true));
         Preview.Findings found = preview.findings();
         String refusals = found.notes().stream()
                 .filter(note -> note.level() == Note.Level.REFUSAL)
@@ -87,7 +87,8 @@ public final class FileTable {
                 .filter(note -> note.level() != Note.Level.REFUSAL)
                 .forEach(notes);
         if (preview.format() == FileFormat.TEXT || preview.columns().isEmpty()) {
-            throw new IllegalPlan("It holds no table that Rondo can find. Look at it with rondo show.");
+            throw new IllegalPlan(
+                    ("It holds no table that Rondo can find. Look at it with rondo show. " + refusals).strip());
         } else if (!refusals.isEmpty()) {
             throw new IllegalPlan("Rows or columns could be lost. " + refusals);
         } else if (seemSeveralTables(path, files, preview)) {
@@ -95,24 +96,25 @@ public final class FileTable {
                     "Its files have different columns, and seem to be several tables. Name one of them, or write "
                             + path.replaceFirst("/+$", "") + "/* in quotes to read all as one.");
         }
-        var ofOne = new Preview.Request(path, Optional.of(preview.format()), options, 0, sample, sheet, true);
+        var ofOne = new Preview.Request(path, Optional.of(preview.format()), options, 0, sample, part, true);
         var later = new LaterFiles(found, opener, ofOne);
         for (FileSlice file : files.subList(found.files(), files.size())) {
             if (!isRead.test(file)) {
                 later.add(file);
             }
         }
-        // Even if the sample has all rows, the job may read files that it has not seen.
+        // Even if the sample has all rows, the job may read files that it has not seen. Only JSON has values that text changes.
+        boolean hasKinds = preview.format() == FileFormat.JSON;
         var table = new Table(
                 nameOf(path),
-                Shapes.lossless(later.schema(), type -> found.guessed() && type != String.class),
+                Shapes.lossless(later.schema(), type -> found.guessed() && (hasKinds || type != String.class)),
                 List.of(),
                 found.layout().words());
         return new Found(
                 table,
                 found.layout(),
                 found.examples(),
-                new UnreadFiles(files.stream().filter(isRead.negate()).toList(), opener, ofOne));
+                new UnreadFiles(files.stream().filter(isRead.negate()).toList(), opener, found.layout().forOtherFiles(ofOne)));
     }
 
     /** The columns that the newest of a directory's files declares. Empty without files, or if their format declares none. */

@@ -31,10 +31,13 @@ final class LaterFiles {
 
     /** Throws {@link IllegalPlan} if a column of the file would be lost. */
     void add(FileSlice file) throws IOException {
+        if (request.part().isEmpty()) {
+            sample.layout().confirm(file, opener, request);
+        }
         if (sample.guessed() && hasKnownNames(file)) { // a guess takes far longer than a look at the names
             return;
         }
-        Preview.Findings own = Preview.of(List.of(file), opener, request).findings();
+        Preview.Findings own = Preview.of(List.of(file), opener, sample.layout().forOtherFiles(request)).findings();
         if (own.layout().equals(sample.layout())
                 && own.notes().stream().noneMatch(note -> note.level() == Note.Level.REFUSAL)
                 && !Shapes.twins(schema.members(), own.columns().members()).isEmpty()) {

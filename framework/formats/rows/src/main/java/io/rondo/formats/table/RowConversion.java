@@ -63,7 +63,7 @@ final class RowConversion implements BinaryOperator<Object>, Stateless {
 
     private static UnaryOperator<Object> converter(ColumnType from, ColumnType to) {
         UnaryOperator<Object> ofValue;
-        if (from instanceof ScalarType && to instanceof ScalarType scalar) {
+        if (from instanceof ScalarType && to instanceof ScalarType scalar && (!isDocument(to) || isDocument(from))) {
             return scalar::convert;
         } else if (from instanceof ListType given && to instanceof ListType list) {
             UnaryOperator<Object> element = converter(given.element(), list.element());
@@ -88,6 +88,10 @@ final class RowConversion implements BinaryOperator<Object>, Stateless {
         return value -> value == null ? null : ofValue.apply(value);
     }
 
+    private static boolean isDocument(ColumnType type) {
+        return type instanceof ScalarType scalar && scalar.isDocument();
+    }
+
     ColumnFunction asFunction(Optional<Function1<Object, Object>> computation) {
         Set<Integer> converted = IntStream.range(0, sources.length)
                 .filter(field -> !isCopy(field))
@@ -103,6 +107,7 @@ final class RowConversion implements BinaryOperator<Object>, Stateless {
                 && !to.converts()
                 && to.fields().get(field).type() instanceof ScalarType scalar
                 && scalar.nullable()
+                && (!isDocument(scalar) || isDocument(from.fields().get(sources[field]).type()))
                 && scalar.javaClass() == from.classOf(sources[field]);
     }
 

@@ -51,9 +51,22 @@ public final class Rows {
         return read(plan, path, "");
     }
 
-    /** Reads a sheet, a table or a range of workbooks. */
-    public static Rows read(Plan plan, String path, String sheet) {
-        return of(plan.read(input(path, describe(plan, path, sheet))));
+    /**
+     * Reads a part of each file.
+     *
+     * @param part a sheet, a table or a range of workbooks, or the path to the rows of JSON, such as {@code data.items}
+     */
+    public static Rows read(Plan plan, String path, String part) {
+        return of(plan.read(input(path, describe(plan, path, part))));
+    }
+
+    /**
+     * The same with columns that are guessed from so many rows. An empty part is found.
+     *
+     * @since 0.8.0
+     */
+    public static Rows read(Plan plan, String path, String part, int sampleRows) {
+        return of(plan.read(input(path, describe(plan, path, part, sampleRows))));
     }
 
     /** Reads a table of a database or of Iceberg. Its name is text, not SQL. */
@@ -69,13 +82,28 @@ public final class Rows {
         return describe(plan, path, "");
     }
 
-    /** Finds the columns of a sheet, a table or a range of workbooks, once for the job. */
-    public static Table describe(Plan plan, String path, String sheet) {
+    /** Finds the columns of a {@linkplain #read(Plan, String, String) part} of files, once for the job. */
+    public static Table describe(Plan plan, String path, String part) {
+        return describe(plan, path, part, OptionalInt.empty());
+    }
+
+    /**
+     * The same with columns that are guessed from so many rows.
+     *
+     * @since 0.8.0
+     */
+    public static Table describe(Plan plan, String path, String part, int sampleRows) {
+        if (sampleRows < 1 || sampleRows == Integer.MAX_VALUE) {
+            throw new IllegalPlan("A sample cannot have " + sampleRows + " rows. Give a number such as 1_000_000.");
+        }
+        return describe(plan, path, part, OptionalInt.of(sampleRows));
+    }
+
+    private static Table describe(Plan plan, String path, String part, OptionalInt sample) {
         return atSubmission(
                 plan,
-                path + " " + sheet,
-                settings ->
-                        FileTable.describe(path, Optional.empty(), OptionalInt.empty(), sheet, settings, Note::tell));
+                path + " " + part + (sample.isPresent() ? " in " + sample.getAsInt() + " rows" : ""),
+                settings -> FileTable.describe(path, Optional.empty(), sample, part, settings, Note::tell));
     }
 
     /** An input of files such as {@link #describe} has seen. The table may have been given other types since. */

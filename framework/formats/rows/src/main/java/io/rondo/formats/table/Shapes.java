@@ -1,4 +1,5 @@
 package io.rondo.formats.table;
+import io.rondo.formats.row.TargetForm;
 
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ListType;
@@ -152,10 +153,13 @@ public final class Shapes {
         return mapped(
                 members,
                 member -> new Member(member.name(), member.shape()),
-                scalar -> new Shape.Scalar(scalar.type(), "", scalar.precision(), scalar.scale()));
+                scalar -> scalar.equals(Shape.DOCUMENT)
+                        ? scalar
+                        : new Shape.Scalar(scalar.type(), "", scalar.precision(), scalar.scale()));
     }
 
-    static Shape.Scalar innermost(Shape shape) {
+    /** The shape within all lists and maps; that of {@code Row} for a record. */
+    public static Shape.Scalar innermost(Shape shape) {
         if (shape instanceof Shape.ListOf list) {
             return innermost(list.element());
         } else if (shape instanceof Shape.MapOf map) {
@@ -233,7 +237,7 @@ public final class Shapes {
             return isScalar(scalar.javaClass())
                     ? new Shape.Scalar(
                             scalar.javaClass(),
-                            scalar.pattern(),
+                            scalar.isDocument() ? TargetForm.DOCUMENT : scalar.pattern(),
                             digits ? scalar.precision() : 0,
                             digits ? scalar.scale() : 0)
                     : new Shape.Scalar(String.class);

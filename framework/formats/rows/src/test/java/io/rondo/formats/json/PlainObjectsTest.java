@@ -52,6 +52,7 @@ class PlainObjectsTest {
             List<Double> reals,
             Map<String, String> map,
             Inner inner,
+            Object any,
             @Column("größe") String size) {}
 
     private static final RowType<Row> TYPE = RowType.of(Row.class);
@@ -75,7 +76,7 @@ class PlainObjectsTest {
                             .map(hex -> new String(HexFormat.of().parseHex(hex), ISO_8859_1)))
             .toList();
     private static final List<String> NAMES = words("id id ID i\\u0064 _id text text Te-xt real flag exact day blob"
-            + " german time reals map inner inner list longs größe gr\\u00f6\\u00dfe other");
+            + " german time any reals map inner inner list longs größe gr\\u00f6\\u00dfe other");
 
     private final long seed = Long.getLong("rondo.seed", System.nanoTime());
     private final Random random = new Random(seed);
