@@ -86,7 +86,10 @@ final class CopyOptions {
                 .addOption(option("from-format", "FORMAT", "the format of FROM, in place of the one that is found"))
                 .addOption(option("sample", "N", "from how many rows of CSV, JSON or a sheet the types are guessed"))
                 .addOption(option("sheet", "NAME", "a workbook's sheet, table or range; the first sheet by default"))
-.addOption(option("json-path", "PATH", "the rows of a JSON document, such as data.items; . for the whole as one row"));
+                .addOption(option(
+                        "json-path",
+                        "PATH",
+                        "the rows of a JSON document, such as data.items; . for the whole as one row"));
     }
 
     static Options ofCatalog() {

@@ -78,7 +78,10 @@ final class ShowCommand extends Command {
                         "from how many rows of CSV or JSON the types are guessed; by default up to "
                                 + Preview.USUAL_ROWS_TO_GUESS))
                 .addOption(option("sheet", "NAME", "a workbook's sheet, table or range; the first sheet by default"))
-.addOption(option("json-path", "PATH", "the rows of a JSON document, such as data.items; . for the whole as one row"));
+                .addOption(option(
+                        "json-path",
+                        "PATH",
+                        "the rows of a JSON document, such as data.items; . for the whole as one row"));
     }
 
     @Override

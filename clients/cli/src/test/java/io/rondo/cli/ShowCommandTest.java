@@ -183,7 +183,11 @@ class ShowCommandTest {
         assertShows(file("a.json", "[1,\"a\"]\n[2,\"b\"]\n"), "Json.arrays(", "Row(long column1, String column2)");
         assertTrue(show(ExitCode.BAD_USE, "--json", file("a.json", "{\"n\":{\"0\":1,\"1\":2},\"m\":{\"0\":3,\"1\":4}}"))
                 .contains("orient="));
-        assertTrue(show(ExitCode.SUCCEEDED, "--json-path", "b", file("a.json", "{\"a\":[],\"b\":[{\"n\":1},{\"n\":\"1\"}]}"))
+        assertTrue(show(
+                        ExitCode.SUCCEEDED,
+                        "--json-path",
+                        "b",
+                        file("a.json", "{\"a\":[],\"b\":[{\"n\":1},{\"n\":\"1\"}]}"))
                 .contains("record Row(Object n)"));
         String forced = show(ExitCode.SUCCEEDED, "-D", "rondo.csv=header=true", file("a.csv", "0,1\n5,6\n"));
         assertTrue(forced.contains("header in line 1"), forced);
@@ -327,7 +331,7 @@ class ShowCommandTest {
                 file("wide.csv", wide + "\n" + ("1,".repeat(299) + "1\n").repeat(2)),
                 file("footer.csv", "a,b\n1,2,x\n3,4,y\n\nEND\n"),
                 file("colons", "1::a\n2::b\n"),
-                file("keyed.json", "{\"a\": {\"n\": 1}, \"b\": {\"n\": 2}}"),
+                file("keyed.json", "{\"a\": {\"n\": 1}, \"b\": {\"n\": 2, \"m\": 3}}"),
                 file("arrays.json", "[[1, \"a\"], [2, \"b\"]]"),
                 file("twice.csv", "a,b,a\n1,2,3\n4,5,6\n"),
                 file("titles.tsv", "Sales\n\nid\tamount\n1\t2.5\n2\t3\n"),
@@ -388,7 +392,7 @@ class ShowCommandTest {
         String deep = show(
                 ExitCode.SUCCEEDED,
                 Files.writeString(directory.resolve("deep.json"), "{\"a\":".repeat(200) + 1 + "}".repeat(200)));
-        assertTrue(deep.contains("is left as JSON text") && deep.contains("(String a)"), deep);
+        assertTrue(deep.contains("is left as JSON text") && deep.contains("(Object a)"), deep);
     }
 
     @Test

@@ -43,6 +43,18 @@ class CopyValuesTest extends CopyCommands {
     }
 
     @Test
+    void aMemberOfSeveralKindsIsADocumentUnlessItsColumnHasAnotherType() throws Exception {
+        String[] lines = {"{'id':1,'v':2,'w':true}", "{'id':2,'v':'2','w':'false'}"};
+        String fresh = into(Kind.POSTGRES, "mixed");
+        loadJson(0, fresh, lines);
+        loadJson(0, fresh + " --compare", lines);
+        assertEquals(List.of("number", "string"), rows(Kind.POSTGRES, "SELECT jsonb_typeof(v) FROM mixed ORDER BY id"));
+        sql(Kind.POSTGRES, "CREATE TABLE settled (id int, v int, w boolean)");
+        loadJson(0, into(Kind.POSTGRES, "settled") + " --append", lines);
+        assertEquals(List.of("2\tt", "2\tf"), rows(Kind.POSTGRES, "SELECT v, w FROM settled ORDER BY id"));
+    }
+
+    @Test
     void timesThatOnlyTheServerReadsAreStoredAndOthersAreStillSetAside() throws Exception {
         sql(Kind.POSTGRES, "CREATE TABLE events (id int, seen timestamptz, day date)");
         String good = """

@@ -81,6 +81,79 @@ class RowsTest {
         assertEquals(List.of(expected), run("1g", program));
     }
 
+    public static final class Events implements Program {
+        record Event(long id, Map<String, Object> map, List<Object> list, Object any) {}
+
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Json.rows(args.get(0), Event.class))
+                    .keyBy(Event::id)
+                    .sorted()
+                    .write(Json.rows(args.get(1)));
+        }
+    }
+
+    private String json(Class<? extends Program> program, String threshold) throws Exception {
+        return LocalJobRunner.run(TestJob.of(program, directory.resolve("in"), directory.resolve("out"))
+                        .setting("rondo.batch-threshold", threshold)
+                        .overwriting())
+                .text("main");
+    }
+
+    @Test
+    void freeFormJsonPassesAShuffleUnchanged() throws Exception {
+        String events = """
+                {"id":1,"map":{"z":1.50,"y":null,"a":{"q":[1e3,-0],"b":"2"}},"list":[2,"2",null],"any":{"b":1,"a":2}}
+                {"id":2,"map":{},"list":[[]],"any":1e3}
+                {"id":3,"map":null,"list":null,"any":null}
+                """;
+        input(events);
+        assertEquals(events, json(Events.class, "0"));
+        assertEquals(events, json(Events.class, "1g"));
+    }
+
+    @Test
+    void aMemberOfSeveralKindsStaysJson() throws Exception {
+        String rows = """
+                {"any":2,"scalar":2,"inner":{"v":[1,"1"]},"wide":1e400,"map":{}}
+                {"any":"2","scalar":"2","inner":{"v":[true]},"wide":1,"map":{}}
+                {"any":[2],"scalar":true,"inner":null,"wide":2,"map":{}}
+                {"any":{"a":2.0},"scalar":"a\\n","inner":null,"wide":3,"map":{"k":2,"l":"2"}}
+                """;
+        input(rows);
+        steps = (plan, all) -> Rows.read(plan, directory.resolve("in").toString(), "", 3);
+        assertEquals(rows, json(Steps.class, "0"));
+        assertEquals(rows, json(Steps.class, "1g"));
+    }
+
+    @Test
+    void aKindOrAMemberThatTheSampleLacksAsksForALargerOne() throws Exception {
+        for (String pair :
+                List.of("2 \"2\"", "\"2\" 2", "null 2", "true \"true\"", "\"a\" {}", "[\"a\"] [1]", "1 1,\"w\":1")) {
+            input("{\"v\":%s}\n{\"v\":%s}\n".formatted((Object[]) pair.split(" ", 2)));
+            steps = (plan, all) -> Rows.read(plan, directory.resolve("in").toString(), "", 1);
+            String message = assertThrows(Exception.class, () -> json(Steps.class, "0"), pair)
+                    .getMessage();
+            assertTrue(message.contains("Take a larger sample, as with Rows.read("), message);
+            steps = (plan, all) -> Rows.read(plan, directory.resolve("in").toString(), "", 1_000_000);
+            assertTrue(json(Steps.class, "0").endsWith("{\"v\":" + pair.split(" ", 2)[1] + "}\n"), pair);
+        }
+    }
+
+    @Test
+    void aLaterFileWithAFurtherArrayNeedsThePath() throws Exception {
+        Path pages = Files.createDirectory(directory.resolve("pages"));
+        Files.writeString(pages.resolve("1.json"), "{\"data\":[{\"n\":1},{\"n\":2}]}");
+        Files.writeString(pages.resolve("2.json"), "{\"data\":[{\"n\":3}],\"errors\":[]}");
+        for (int sample : new int[] {1, 100}) {
+            steps = (plan, all) -> Rows.read(plan, pages.toString(), "", sample);
+            String message =
+                    assertThrows(Exception.class, () -> json(Steps.class, "0")).getMessage();
+            assertTrue(message.contains("--json-path data or --json-path errors"), message);
+            assertRows((plan, all) -> Rows.read(plan, pages.toString(), "data", sample), "{n:1}", "{n:2}", "{n:3}");
+        }
+    }
+
     @Test
     void stepsChangeSomeColumnsAndKeepTheRest() throws Exception {
         assertRows(

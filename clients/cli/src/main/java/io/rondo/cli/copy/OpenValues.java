@@ -114,10 +114,14 @@ final class OpenValues {
     /** The shape in which a column is passed on as the file spells it; empty if it is converted. */
     private Optional<Shape> asText(String name, Shape guess, Optional<Shape> wanted) throws Exception {
         if (guess.equals(DOCUMENT)) {
-            return wanted.filter(type -> !is(type, String.class)).isPresent() ? Optional.empty() : Optional.of(DOCUMENT);
+            return wanted.filter(type -> !is(type, String.class)).isPresent()
+                    ? Optional.empty()
+                    : Optional.of(DOCUMENT);
         } else if (guess instanceof Scalar) {
             if (wanted.equals(Optional.of(DOCUMENT))) {
-                return ofJson && hasOwnStrings(name) ? Optional.of(DOCUMENT) : Optional.of(guess).filter(TEXT::equals);
+                return ofJson && hasOwnStrings(name)
+                        ? Optional.of(DOCUMENT)
+                        : Optional.of(guess).filter(TEXT::equals);
             }
             return guess.equals(TEXT) && wanted.isPresent() && isLeftToSink(name, wanted.get())
                     ? Optional.of(TIME)
@@ -125,7 +129,9 @@ final class OpenValues {
         }
         Shape element = guess instanceof Shape.ListOf list ? list.element() : guess;
         boolean isArray = wanted.map(Shape.ListOf.class::isInstance)
-                .orElse(element instanceof Scalar && !element.equals(DOCUMENT) && given.to().startsWith("jdbc:postgresql:"));
+                .orElse(element instanceof Scalar
+                        && !element.equals(DOCUMENT)
+                        && given.to().startsWith("jdbc:postgresql:"));
         if (!isArray) {
             return Optional.of(DOCUMENT);
         }

@@ -1,10 +1,4 @@
 package io.rondo.formats;
-import java.util.HashMap;
-import io.rondo.formats.row.Column;
-import io.rondo.formats.json.RowShape;
-import io.rondo.formats.json.RowPlace;
-import io.rondo.formats.json.PlaceSearch;
-import io.rondo.api.IllegalPlan;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
@@ -13,9 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
 import io.rondo.formats.json.JsonFile;
 import io.rondo.formats.json.JsonSample;
+import io.rondo.formats.json.PlaceSearch;
+import io.rondo.formats.json.RowPlace;
+import io.rondo.formats.json.RowShape;
+import io.rondo.formats.row.Column;
 import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.format.Configurable;
 import io.rondo.plan.format.RecordLimit;
@@ -24,6 +23,7 @@ import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -230,7 +230,8 @@ class JsonTest {
         record Home(long id, String address2, Double minPrice) {}
         var orders = Json.rows("in", Order.class);
         String row = "{'id':1,'amount':7.5,'address1':'a','max_price':1}\n";
-        file(row).assertRefused(orders, "no object has a member ammount for the record Order, but some have \"amount\"");
+        file(row)
+                .assertRefused(orders, "no object has a member ammount for the record Order, but some have \"amount\"");
         file("[" + row + "]").assertRefused(Json.rows("in", Swapped.class), "@Column(optional = true)");
         file("{'orders':[" + row + "]}").assertRefused(Json.rows("in", Outer.class), "ammount");
         assertThrows(UnreadableInput.class, () -> file(row.repeat(9)).rows(orders.format(), 100));
@@ -245,8 +246,9 @@ class JsonTest {
     void freeFormComponentsAreWrittenBackUnchanged() throws IOException {
         record Event(Map<String, Object> map, List<Object> list, Object any, List<Map<String, ?>> maps) {}
         String numbers = "[1,1.50,1e3,-0,-0.0,1E+400,0.00000001,123456789012345678901234567890,NaN]";
-        MemoryFile file = file("{'map':{'z':" + numbers + ",'a':null,'é😀':{}},'list':[2,'2',true],'any':'2','maps':[{}]}\n"
-                + "{'map':null,'list':[],'any':2,'maps':null}\n");
+        MemoryFile file =
+                file("{'map':{'z':" + numbers + ",'a':null,'é😀':{}},'list':[2,'2',true],'any':'2','maps':[{}]}\n"
+                        + "{'map':null,'list':[],'any':2,'maps':null}\n");
         List<Event> events = file.rows(Json.rows("in", Event.class));
         assertEquals(List.of(2L, "2", true), events.get(0).list());
         assertEquals(1000, ((Number) ((List<?>) events.get(0).map().get("z")).get(2)).intValue());
@@ -263,7 +265,8 @@ class JsonTest {
         record WithHashMap(HashMap<String, Object> payload) {}
         record Nested(List<Nested> children) {}
         for (Class<?> type : List.of(WithNode.class, WithHashMap.class, Nested.class)) {
-            String message = assertThrows(IllegalPlan.class, () -> Json.rows("in", type)).getMessage();
+            String message =
+                    assertThrows(IllegalPlan.class, () -> Json.rows("in", type)).getMessage();
             assertTrue(message.contains("Map<String, Object>, a List<Object> or an Object"), message);
         }
     }

@@ -1,6 +1,4 @@
 package io.rondo.engine.executed.connector;
-import java.util.List;
-import io.rondo.base.text.SpellingSuggestion;
 
 import io.rondo.base.error.Finding;
 import io.rondo.base.integration.Integrations;
@@ -8,8 +6,10 @@ import io.rondo.base.lifecycle.BoundedWait;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.Json;
 import io.rondo.base.text.ShellWords;
+import io.rondo.base.text.SpellingSuggestion;
 import io.rondo.base.time.Backoff;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /** The engine's timeout, pauses, log and JSON, for integrations that are built without the daemons' libraries. */

@@ -1,5 +1,4 @@
 package io.rondo.formats.json;
-import java.util.Optional;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import io.rondo.engine.data.batch.Column;
@@ -10,6 +9,7 @@ import io.rondo.formats.row.RowType;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**

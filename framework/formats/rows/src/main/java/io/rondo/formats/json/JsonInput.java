@@ -47,7 +47,9 @@ public final class JsonInput<R> extends RowInput<R> implements Configurable<Long
 
     @Override
     protected List<String> names(InputFile file, FileSlice whole, RowType<R> columns) throws IOException {
-        return JsonSample.of(new JsonFile(file, whole, charset), new RowPlace(shape, members), SAMPLE_ROWS).rows().stream()
+        return JsonSample.of(new JsonFile(file, whole, charset), new RowPlace(shape, members), SAMPLE_ROWS)
+                .rows()
+                .stream()
                 .flatMap(row -> row.keySet().stream())
                 .distinct()
                 .toList();

@@ -1,5 +1,4 @@
 package io.rondo.formats.json;
-import io.rondo.formats.row.StoredValues;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -13,6 +12,7 @@ import io.rondo.formats.row.ListType;
 import io.rondo.formats.row.MapType;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.row.StoredValues;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.Utf8;
 import java.io.IOException;

@@ -1,15 +1,13 @@
 package io.rondo.formats.json;
-import java.util.Locale;
-import java.util.Optional;
-import io.rondo.engine.data.bytecode.GeneratedClass;
-import io.rondo.engine.executed.connector.Connectors;
-import io.rondo.engine.recorded.Advice;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.bytecode.GeneratedClass;
+import io.rondo.engine.executed.connector.Connectors;
+import io.rondo.engine.recorded.Advice;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ListType;
@@ -27,7 +25,9 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Reads JSON objects into a column for each field of a record. Other members are skipped, and missing ones are null.
@@ -95,7 +95,8 @@ final class JsonObjects {
             if (type.fields().get(field).type() instanceof ScalarType scalar && !scalar.isDocument()) {
                 texts[field] = new TextColumn(scalar, columns[field], width);
                 for (JsonToken token : JsonToken.values()) {
-                    textTokens[field] |= isText(token, texts[field]) && !changesKind(token, scalar) ? 1 << token.ordinal() : 0;
+                    textTokens[field] |=
+                            isText(token, texts[field]) && !changesKind(token, scalar) ? 1 << token.ordinal() : 0;
                 }
             }
         }
@@ -145,7 +146,8 @@ final class JsonObjects {
             }
         }
         if (unknown != null) {
-            throw unlikeSample("the sample from which the columns were found lacks it").in(unknown);
+            throw unlikeSample("the sample from which the columns were found lacks it")
+                    .in(unknown);
         }
         for (int field = 0; field < columns.length; field++) {
             if (found[field] == MISSING) {
@@ -182,20 +184,25 @@ final class JsonObjects {
                         && !type.hasDefault(field)
                         && member.getValue().field() < 0
                         && resemble(absent.name(), member.getKey())) {
-                    return Optional.of(new BadValue("no object has a member " + absent.name() + " for " + type
-                            + ", but some have " + Connectors.jsonString(member.getKey())
-                            + ". Rename the component, or if a file may lack it, annotate it with @Column(optional = true)"));
+                    return Optional.of(
+                            new BadValue(
+                                    "no object has a member " + absent.name() + " for " + type
+                                            + ", but some have " + Connectors.jsonString(member.getKey())
+                                            + ". Rename the component, or if a file may lack it, annotate it with @Column(optional = true)"));
                 }
             }
         }
-        return nested.values().stream().flatMap(inner -> inner.misspelling().stream()).findFirst();
+        return nested.values().stream()
+                .flatMap(inner -> inner.misspelling().stream())
+                .findFirst();
     }
 
     /** One letter differs, or two have changed places. Names such as address1 and address2 each have their own right. */
     private static boolean resemble(String component, String member) {
         String one = component.toLowerCase(Locale.ROOT).replaceAll("\\P{L}", "");
         String other = member.toLowerCase(Locale.ROOT).replaceAll("\\P{L}", "");
-        boolean sameLetters = Arrays.equals(one.chars().sorted().toArray(), other.chars().sorted().toArray());
+        boolean sameLetters = Arrays.equals(
+                one.chars().sorted().toArray(), other.chars().sorted().toArray());
         return Math.max(one.length(), other.length()) >= MIN_MISSPELT
                 && !one.equals(other)
                 && Connectors.isNear(one, other, sameLetters ? 2 : 1);

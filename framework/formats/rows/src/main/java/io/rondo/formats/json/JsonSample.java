@@ -2,16 +2,13 @@ package io.rondo.formats.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.rondo.formats.row.BadValue;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The first rows of a JSON file, read without a record class.
@@ -36,7 +33,9 @@ public record JsonSample(String shape, List<Map<String, Object>> rows, int badRo
                     case OBJECTS ->
                         !place.members().isEmpty()
                                 ? "an array below " + place.path()
-                                : lines ? "one object a line" : head.isArray() ? "an array" : "objects one after the other";
+                                : lines
+                                        ? "one object a line"
+                                        : head.isArray() ? "an array" : "objects one after the other";
                 };
         try (JsonRows source = lines
                 ? new LineRows(file.whole(), parsers)

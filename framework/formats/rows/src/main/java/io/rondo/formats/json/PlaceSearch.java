@@ -65,7 +65,8 @@ public final class PlaceSearch {
                     return RowPlace.of(path);
                 }
                 return e instanceof JsonEOFException && search.anyLikely
-                        ? new RowPlace(RowShape.OBJECTS, search.arrays.iterator().next())
+                        ? new RowPlace(
+                                RowShape.OBJECTS, search.arrays.iterator().next())
                         : RowPlace.TOP;
             }
         }
@@ -125,7 +126,9 @@ public final class PlaceSearch {
         }
         if (parser.getParsingContext().inRoot() && parser.nextToken() != null) {
             return RowPlace.TOP;
-        } else if (alike && !innerNames.isEmpty() && (names.size() > 1 || areNumbers(names) || areNumbers(innerNames))) {
+        } else if (alike
+                && !innerNames.isEmpty()
+                && (names.size() > 1 || areNumbers(names) || areNumbers(innerNames))) {
             return members();
         } else if (SPLIT.contains(names) && arrays.contains(List.of("data"))) {
             throw refusal("has its labels apart from its \"data\", as pandas writes with orient=\"split\". "
@@ -208,7 +211,7 @@ public final class PlaceSearch {
     private static String rewriting(String orient) {
         return "Write it with orient=\"records\", as by pandas.read_json(FILE, orient=\"" + orient
                 + "\", dtype=False, convert_dates=False, precise_float=True).reset_index()"
-                + ".to_json(NEW, orient=\"records\", double_precision=15).";
+                + ".to_json(NEW, orient=\"records\").";
     }
 
     private static String option(RowPlace place) {

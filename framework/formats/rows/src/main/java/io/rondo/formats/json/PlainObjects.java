@@ -1,7 +1,7 @@
 package io.rondo.formats.json;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.rondo.formats.json.JsonObjects.Match;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
@@ -105,7 +105,9 @@ final class PlainObjects implements LineRows.Shortcut {
     private Object value(JsonToken token, ColumnType wanted) {
         if (token == JsonToken.VALUE_NULL) {
             return null;
-        } else if (token.isScalarValue() && wanted instanceof ScalarType scalar && !objects.changesKind(token, scalar)) {
+        } else if (token.isScalarValue()
+                && wanted instanceof ScalarType scalar
+                && !objects.changesKind(token, scalar)) {
             return scalar(token, scalar);
         } else if (token == JsonToken.START_OBJECT && wanted instanceof RowType<?> record) {
             PlainObjects inner = nested(record);

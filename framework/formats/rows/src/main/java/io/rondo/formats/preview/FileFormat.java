@@ -1,5 +1,4 @@
 package io.rondo.formats.preview;
-import io.rondo.formats.json.PlaceSearch;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
@@ -7,6 +6,7 @@ import io.rondo.formats.csv.CsvPreview;
 import io.rondo.formats.file.FileStreams;
 import io.rondo.formats.json.JsonFile;
 import io.rondo.formats.json.JsonSample;
+import io.rondo.formats.json.PlaceSearch;
 import io.rondo.formats.row.BadValue;
 import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.DecompressedSlice;
@@ -147,7 +147,9 @@ public enum FileFormat {
     private static boolean isJson(JsonFile file, String head, String path) throws IOException {
         try { // white space, the bytes of a byte order mark and the zeros of UTF-16 may come first
             return head.matches("(?s)[\\s\\x00\\xbb\\xbf\\xef\\xfe\\xff]*+[{\\[].*")
-                    && !JsonSample.of(file, PlaceSearch.in(file, path), 1).rows().isEmpty();
+                    && !JsonSample.of(file, PlaceSearch.in(file, path), 1)
+                            .rows()
+                            .isEmpty();
         } catch (UnreadableInput | BadValue notJson) {
             return false;
         }

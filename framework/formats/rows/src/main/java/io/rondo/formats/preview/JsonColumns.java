@@ -1,7 +1,4 @@
 package io.rondo.formats.preview;
-import io.rondo.formats.json.PlaceSearch;
-import io.rondo.formats.json.RowPlace;
-import java.time.temporal.Temporal;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
@@ -10,15 +7,17 @@ import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.file.Note;
 import io.rondo.formats.json.JsonFile;
 import io.rondo.formats.json.JsonSample;
+import io.rondo.formats.json.PlaceSearch;
+import io.rondo.formats.json.RowPlace;
 import io.rondo.formats.json.RowShape;
 import io.rondo.formats.shape.Shape;
 import io.rondo.plan.format.TextCharset;
 import java.io.IOException;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -84,7 +83,8 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
         } else if (!place.members().isEmpty() && request.part().isEmpty()) {
             notes.accept(
                     rows.objects == 0
-                            ? Note.refusal("The array " + below + " has no rows, and so no columns. " + PlaceSearch.otherWays())
+                            ? Note.refusal("The array " + below + " has no rows, and so no columns. "
+                                    + PlaceSearch.otherWays())
                             : Note.warning("The rows are the objects below " + below
                                     + ", and the rest of the file is left out. --json-path chooses other rows."
                                     + forAuthors(" Without that name, Json.rows reads the whole object as one row.")));

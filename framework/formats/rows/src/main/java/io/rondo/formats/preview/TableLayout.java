@@ -1,24 +1,24 @@
 package io.rondo.formats.preview;
-import io.rondo.plan.format.TextCharset;
+
+import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.engine.executed.io.SplitReader.Opener;
-import io.rondo.api.io.FileSlice;
-import io.rondo.formats.json.JsonFile;
-import io.rondo.formats.json.PlaceSearch;
-import io.rondo.formats.json.RowPlace;
-import java.io.IOException;
-
 import io.rondo.formats.avro.AvroInput;
 import io.rondo.formats.csv.CsvInput;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.file.RowInput;
+import io.rondo.formats.json.JsonFile;
 import io.rondo.formats.json.JsonInput;
+import io.rondo.formats.json.PlaceSearch;
+import io.rondo.formats.json.RowPlace;
 import io.rondo.formats.json.RowShape;
 import io.rondo.formats.orc.OrcInput;
 import io.rondo.formats.parquet.ParquetInput;
 import io.rondo.formats.parquet.Where;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.sheet.SheetInput;
+import io.rondo.plan.format.TextCharset;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

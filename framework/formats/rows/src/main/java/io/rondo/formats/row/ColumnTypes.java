@@ -108,15 +108,16 @@ final class ColumnTypes {
             }
         }
         throw refusal("holds " + type + ", which no column can. Use numbers, text, enums, times, UUID, URI, byte[],"
-                + " or records, beans, arrays, List, Set and Map of them, or register a ValueCodec for it." + FREE_FORM);
+                + " or records, beans, arrays, List, Set and Map of them, or register a ValueCodec for it."
+                + FREE_FORM);
     }
 
     private RowType<?> nested(DataType type) {
         try {
             RowClass.of(type.type());
         } catch (IllegalPlan e) {
-            throw refusal(
-                    "holds " + type + ". " + e.getMessage() + " If it is not yours, register a ValueCodec for it." + FREE_FORM);
+            throw refusal("holds " + type + ". " + e.getMessage() + " If it is not yours, register a ValueCodec for it."
+                    + FREE_FORM);
         }
         return new RowType<>(type.type(), fields(type, depth + 1));
     }

@@ -1,12 +1,12 @@
 package io.rondo.formats.row;
-import java.lang.reflect.WildcardType;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
-import io.rondo.formats.json.free.FreeJson;
-import io.rondo.engine.data.bytecode.Component;
 
+import io.rondo.engine.data.bytecode.Component;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.RegisteredCodec;
+import io.rondo.formats.json.free.FreeJson;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Date;
@@ -37,7 +37,8 @@ record StoredForm(DataType type, UnaryOperator<Object> toColumn, UnaryOperator<O
             return isFree(any.getUpperBounds()[0]);
         } else if (type instanceof ParameterizedType generic) {
             Type[] parts = generic.getActualTypeArguments();
-            return (generic.getRawType() == List.class || (generic.getRawType() == Map.class && parts[0] == String.class))
+            return (generic.getRawType() == List.class
+                            || (generic.getRawType() == Map.class && parts[0] == String.class))
                     && isFree(parts[parts.length - 1]);
         }
         return type == Object.class;
@@ -72,8 +73,15 @@ record StoredForm(DataType type, UnaryOperator<Object> toColumn, UnaryOperator<O
     private static Object json(Object value) {
         try {
             return FreeJson.text(value, other -> {
-                if (other == null || TextParsers.of(other instanceof Enum<?> constant ? constant.getDeclaringClass() : other.getClass()).isEmpty()) {
-                    throw new BadValue((other == null ? "null as a name" : "a " + other.getClass().getTypeName())
+                if (other == null
+                        || TextParsers.of(
+                                        other instanceof Enum<?> constant
+                                                ? constant.getDeclaringClass()
+                                                : other.getClass())
+                                .isEmpty()) {
+                    throw new BadValue((other == null
+                                    ? "null as a name"
+                                    : "a " + other.getClass().getTypeName())
                             + " is no JSON. Use maps, lists, text, numbers, booleans and times");
                 }
                 return ScalarType.format(other);

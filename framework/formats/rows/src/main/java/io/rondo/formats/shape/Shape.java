@@ -1,6 +1,6 @@
 package io.rondo.formats.shape;
-import io.rondo.formats.row.TargetForm;
 
+import io.rondo.formats.row.TargetForm;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -103,7 +103,8 @@ public final class FileTable {
                 later.add(file);
             }
         }
-        // Even if the sample has all rows, the job may read files that it has not seen. Only JSON has values that text changes.
+        // Even if the sample has all rows, the job may read files that it has not seen. Only JSON has values that text
+        // changes.
         boolean hasKinds = preview.format() == FileFormat.JSON;
         var table = new Table(
                 nameOf(path),
@@ -114,7 +115,10 @@ public final class FileTable {
                 table,
                 found.layout(),
                 found.examples(),
-                new UnreadFiles(files.stream().filter(isRead.negate()).toList(), opener, found.layout().forOtherFiles(ofOne)));
+                new UnreadFiles(
+                        files.stream().filter(isRead.negate()).toList(),
+                        opener,
+                        found.layout().forOtherFiles(ofOne)));
     }
 
     /** The columns that the newest of a directory's files declares. Empty without files, or if their format declares none. */

@@ -37,7 +37,8 @@ final class LaterFiles {
         if (sample.guessed() && hasKnownNames(file)) { // a guess takes far longer than a look at the names
             return;
         }
-        Preview.Findings own = Preview.of(List.of(file), opener, sample.layout().forOtherFiles(request)).findings();
+        Preview.Findings own = Preview.of(List.of(file), opener, sample.layout().forOtherFiles(request))
+                .findings();
         if (own.layout().equals(sample.layout())
                 && own.notes().stream().noneMatch(note -> note.level() == Note.Level.REFUSAL)
                 && !Shapes.twins(schema.members(), own.columns().members()).isEmpty()) {

@@ -107,7 +107,8 @@ final class RowConversion implements BinaryOperator<Object>, Stateless {
                 && !to.converts()
                 && to.fields().get(field).type() instanceof ScalarType scalar
                 && scalar.nullable()
-                && (!isDocument(scalar) || isDocument(from.fields().get(sources[field]).type()))
+                && (!isDocument(scalar)
+                        || isDocument(from.fields().get(sources[field]).type()))
                 && scalar.javaClass() == from.classOf(sources[field]);
     }
 

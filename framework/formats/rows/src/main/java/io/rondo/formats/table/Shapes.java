@@ -1,11 +1,11 @@
 package io.rondo.formats.table;
-import io.rondo.formats.row.TargetForm;
 
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ListType;
 import io.rondo.formats.row.MapType;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.row.TargetForm;
 import io.rondo.formats.shape.Shape;
 import io.rondo.formats.shape.Shape.Member;
 import java.lang.invoke.MethodType;

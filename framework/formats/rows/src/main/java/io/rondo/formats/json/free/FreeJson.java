@@ -76,7 +76,9 @@ public final class FreeJson {
             BigDecimal exact = new BigDecimal(text);
             if (exact.signum() != 0 || text.charAt(0) != '-') {
                 BigInteger digits = exact.unscaledValue();
-                return exact.scale() > 0 ? exact : digits.bitLength() < Long.SIZE ? (Number) digits.longValue() : digits;
+                return exact.scale() > 0
+                        ? exact
+                        : digits.bitLength() < Long.SIZE ? (Number) digits.longValue() : digits;
             }
         }
         var spelled = new SpelledNumber();
