@@ -6,8 +6,10 @@ import io.rondo.base.lifecycle.BoundedWait;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.Json;
 import io.rondo.base.text.ShellWords;
+import io.rondo.base.text.SpellingSuggestion;
 import io.rondo.base.time.Backoff;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /** The engine's timeout, pauses, log and JSON, for integrations that are built without the daemons' libraries. */
@@ -46,6 +48,11 @@ public final class Connectors {
     /** As {@link Json#quoteForUtf8}. */
     public static String jsonString(String text) {
         return Json.quoteForUtf8(text);
+    }
+
+    /** Whether so many changes of a character, or fewer, make one word of the other. */
+    public static boolean isNear(String word, String other, int changes) {
+        return SpellingSuggestion.nearest(word, List.of(other), changes).isPresent();
     }
 
     /** As {@link Warnings#refuse}, with the code of a {@link Finding}. */
