@@ -98,7 +98,7 @@ final class CanonicalValues {
                     .map(member -> new Shape.Member(member.name(), withoutPatterns(member.shape())))
                     .toList());
         }
-        return shape.equals(Shape.DOCUMENT) ? shape : new Shape.Scalar(((Shape.Scalar) shape).type());
+        return shape.equals(Shape.Scalar.DOCUMENT) ? shape : new Shape.Scalar(((Shape.Scalar) shape).type());
     }
 
     /** Text is quoted, so that a list of spellings has one meaning. */

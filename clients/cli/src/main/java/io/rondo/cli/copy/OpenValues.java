@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * it assumes. As in {@link TargetTypes}, a table that the copy has created changes nothing here.
  */
 final class OpenValues {
-    static final Scalar DOCUMENT = Shape.DOCUMENT;
+    static final Scalar DOCUMENT = Shape.Scalar.DOCUMENT;
 
     static final Scalar TIME = new Scalar(String.class, TargetForm.TIME, 0, 0);
 

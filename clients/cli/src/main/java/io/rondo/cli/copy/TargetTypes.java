@@ -54,7 +54,7 @@ record TargetTypes(String to, Action action) {
 
     private Shape typed(Shape guessed, Shape present) {
         if (guessed instanceof Scalar guess && present instanceof Scalar wanted) {
-            Scalar own = guess.equals(Shape.DOCUMENT) && !isText(wanted) ? new Scalar(String.class) : guess;
+            Scalar own = guess.equals(Shape.Scalar.DOCUMENT) && !isText(wanted) ? new Scalar(String.class) : guess;
             return stays(own, wanted) ? own : parsed(own, wanted);
         } else if (guessed instanceof Shape.ListOf guess && present instanceof Shape.ListOf wanted) {
             return new Shape.ListOf(typed(guess.element(), wanted.element()));

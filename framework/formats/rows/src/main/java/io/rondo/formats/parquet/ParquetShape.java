@@ -53,7 +53,7 @@ public final class ParquetShape {
                     : new Scalar(javaClass(node));
             return node.repetition == FieldRepetitionType.REQUIRED ? scalar : scalar.nullable();
         } else if (node.variant) {
-            return new Scalar(String.class, TargetForm.DOCUMENT, 0, 0);
+            return Scalar.DOCUMENT;
         } else if (node.meaning != Meaning.LIST && node.meaning != Meaning.MAP) {
             return struct(node);
         }

@@ -151,18 +151,18 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
                 }
                 // Texts and times are written as strings, which would change a number or a boolean.
                 boolean quoted = guess.equals(TEXT) || Temporal.class.isAssignableFrom(guess.type());
-                return quoted && strings < scalars ? Shape.DOCUMENT : guess;
+                return quoted && strings < scalars ? Shape.Scalar.DOCUMENT : guess;
             } else if (depth >= ReadableColumns.MAX_DEPTH - 1) {
                 notes.accept(Note.notice("The column " + RecordSource.literal(path)
                         + " is left as JSON text, since it is nested too deeply."));
-                return Shape.DOCUMENT;
+                return Shape.Scalar.DOCUMENT;
             } else if (objects + scalars == 0) {
                 return new Shape.ListOf(elements.shape(path, depth + 1, allRows, -1, notes));
             } else if (arrays + scalars > 0) {
-                return Shape.DOCUMENT;
+                return Shape.Scalar.DOCUMENT;
             }
             return members.isEmpty() || members.size() > MAX_MEMBERS
-                    ? new Shape.MapOf(TEXT, hasOnlyStrings() ? TEXT : Shape.DOCUMENT)
+                    ? new Shape.MapOf(TEXT, hasOnlyStrings() ? TEXT : Shape.Scalar.DOCUMENT)
                     : struct(path + ".", depth + 1, allRows, notes);
         }
 

@@ -96,7 +96,7 @@ final class RecordSource {
 
     private String type(Shape shape, String component) {
         if (shape instanceof Shape.Scalar scalar) {
-            return named(scalar.equals(Shape.DOCUMENT) ? Object.class : scalar.type());
+            return named(scalar.equals(Shape.Scalar.DOCUMENT) ? Object.class : scalar.type());
         } else if (shape instanceof Shape.ListOf list) {
             return named(List.class) + "<" + type(list.element().nullable(), component) + ">";
         } else if (shape instanceof Shape.MapOf map) {
@@ -125,7 +125,7 @@ final class RecordSource {
         if (member.optional()) {
             elements.add("optional = true");
         }
-        if (!scalar.pattern().isEmpty() && !scalar.equals(Shape.DOCUMENT)) {
+        if (!scalar.pattern().isEmpty() && !scalar.equals(Shape.Scalar.DOCUMENT)) {
             elements.add("pattern = " + literal(scalar.pattern()));
         }
         if (strict && Number.class.isAssignableFrom(scalar.nullable().type())) {

@@ -11,15 +11,15 @@ import java.util.stream.Collectors;
 
 /** The Java type as which a column can be read. */
 public sealed interface Shape {
-    /** Any value of JSON, as its text. */
-    Scalar DOCUMENT = new Scalar(String.class, TargetForm.DOCUMENT, 0, 0);
-
     /**
      * @param type a primitive if no value is null
      * @param pattern for {@code @Column}, or the empty string
      * @param precision for {@code @Decimal}, or 0
      */
     record Scalar(Class<?> type, String pattern, int precision, int scale) implements Shape {
+        /** Any value of JSON, as its text. */
+        public static final Scalar DOCUMENT = new Scalar(String.class, TargetForm.DOCUMENT, 0, 0);
+
         public Scalar(Class<?> type) {
             this(type, "", 0, 0);
         }

@@ -153,7 +153,7 @@ public final class Shapes {
         return mapped(
                 members,
                 member -> new Member(member.name(), member.shape()),
-                scalar -> scalar.equals(Shape.DOCUMENT)
+                scalar -> scalar.equals(Shape.Scalar.DOCUMENT)
                         ? scalar
                         : new Shape.Scalar(scalar.type(), "", scalar.precision(), scalar.scale()));
     }
