@@ -15,8 +15,6 @@ final class CellValues {
     /** By style. */
     private final List<NumberFormat> formats = new ArrayList<>();
 
-    /** The ids of font and fill, by style. */
-    private final List<String> looks = new ArrayList<>();
 
     private final boolean from1904;
 
@@ -52,7 +50,6 @@ final class CellValues {
                 section = xml.depth() == XmlPart.ROOT + 1 ? xml.name() : section;
                 if (section.equals("cellXfs") && xml.name().equals("xf")) {
                     ids.add(xml.number("numFmtId", 0));
-                    looks.add(xml.number("fontId", 0) + " " + xml.number("fillId", 0));
                 } else if (section.startsWith("numFmt") && xml.name().equals("numFmt")) {
                     byId.put(xml.number("numFmtId", 0), NumberFormat.of(xml.attribute("formatCode")));
                 }
@@ -61,9 +58,6 @@ final class CellValues {
         ids.forEach(id -> formats.add(byId.computeIfAbsent(id, NumberFormat::builtIn)));
     }
 
-    String look(int style) {
-        return style >= 0 && style < looks.size() ? looks.get(style) : "";
-    }
 
     /** For a cell that has a value. */
     Object of(StoredCell cell) {

@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 
 /** The sheets of a workbook, and the tables that they declare. */
 final class ExcelWorkbook implements Workbook {
@@ -115,13 +114,6 @@ final class ExcelWorkbook implements Workbook {
         return new SheetReader(archive.open(sheets.get(sheet).part()), this, values, notes);
     }
 
-    @Override
-    public IntFunction<String> looks(String sheet, int row) throws IOException {
-        try (var reader = new SheetReader(archive.open(sheets.get(sheet).part()), this, values, note -> {})) {
-            Map<Integer, Integer> styles = reader.stylesOf(row);
-            return column -> values.look(styles.getOrDefault(column, 0));
-        }
-    }
 
     boolean recalculates() {
         return recalculates;

@@ -8,17 +8,13 @@ import io.rondo.formats.sheet.Workbook;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /** Streams the rows of a sheet. A row or a cell without an address follows the one before it. */
 final class SheetReader implements Workbook.Rows {
-    private static final String NO_RESULT =
-            "formulas such as that in %1$s have no stored result, and are read as their text. Open and save the workbook to compute them";
     private static final String OLD_RESULT =
             "the workbook asks to be computed again, and results such as \"%2$s\" in %1$s are read as they are stored. To be sure of them, open and save it";
     private static final String ERROR =
@@ -43,7 +39,7 @@ final class SheetReader implements Workbook.Rows {
     @Override
     public SheetRow next() throws IOException {
         while (nextRow()) {
-            List<Cell> cells = cells(stored -> {});
+            List<Cell> cells = cells();
             if (!cells.isEmpty()) {
                 return new SheetRow(row, cells);
             }
@@ -51,16 +47,6 @@ final class SheetReader implements Workbook.Rows {
         return null;
     }
 
-    /** The styles of a later row's cells, by column. */
-    Map<Integer, Integer> stylesOf(int number) throws IOException {
-        Map<Integer, Integer> styles = new HashMap<>();
-        while (row < number && nextRow()) {
-            if (row == number) {
-                cells(stored -> styles.put(column, stored.style()));
-            }
-        }
-        return styles;
-    }
 
     private boolean nextRow() {
         if (!xml.next("row", XmlPart.ROOT + 1)) {
@@ -73,7 +59,7 @@ final class SheetReader implements Workbook.Rows {
         return true;
     }
 
-    private List<Cell> cells(Consumer<StoredCell> observer) throws IOException {
+    private List<Cell> cells() throws IOException {
         List<Cell> cells = new ArrayList<>();
         column = -1;
         for (int element = xml.depth(); xml.next("c", element); ) {
@@ -82,9 +68,7 @@ final class SheetReader implements Workbook.Rows {
             if (column < 0 || column >= CellRange.MAX_COLUMNS) {
                 throw new BadValue("row " + row + " has a cell in a column that no sheet can have");
             }
-            StoredCell stored = StoredCell.read(xml);
-            observer.accept(stored);
-            var cell = new Cell(valueOf(stored));
+            var cell = new Cell(valueOf(StoredCell.read(xml)));
             if (!cell.equals(Cell.EMPTY)) {
                 while (cells.size() <= column) {
                     cells.add(Cell.EMPTY);
@@ -98,8 +82,7 @@ final class SheetReader implements Workbook.Rows {
     private Object valueOf(StoredCell cell) throws IOException {
         if (cell.formula() != null && (cell.lacksValue() || (workbook.recalculates() && cell.mayBePlaceholder()))) {
             if (cell.lacksValue() || !workbook.hasResults()) {
-                tell(NO_RESULT, cell);
-                return "=" + cell.formula();
+                return new Cell.Uncomputed(cell.formula());
             }
             tell(OLD_RESULT, cell);
         } else if (cell.lacksValue()) {

@@ -146,17 +146,18 @@ class ExcelTest {
     }
 
     @Test
-    void aFormulaIsItsStoredResultOrItsText() throws Exception {
+    void aFormulaIsItsStoredResult() throws Exception {
         String uncomputed = "<calcPr fullCalcOnLoad='1'/>";
         assertCell("2024-03-05", "", "<c s='1'><f>TODAY()</f><v>45356</v></c>");
         assertCell("0", "", "<c><f>A2-1</f><v>0</v></c>");
         assertCell(null, "", "<c t='str'><f>T(A2)</f><v></v></c>");
         assertCell("#DIV/0!", "", "<c t='e'><f>A2/0</f><v>#DIV/0!</v></c>");
         assertTrue(show(directory.resolve("book"), "").notes().toString().contains("#DIV/0! in B2"));
-        assertCell("=A2+1", "", "<c><f>A2+1</f></c>");
-        assertCell("=A2+1", uncomputed, "<c><f>A2+1</f><v/></c>");
-        assertCell("=A2+1", uncomputed, "<c><f>A2+1</f><v>0</v></c>");
-        assertTrue(show(directory.resolve("book"), "").notes().toString().contains("B2 have no stored result"));
+        for (String result : List.of("", "<v/>", "<v>0</v>")) {
+            String message = assertThrows(UnreadableInput.class, () -> assertCell("", uncomputed, "<c><f>A2+1</f>" + result + "</c>")).getMessage();
+            assertTrue(message.contains("B2 has no stored result"), message);
+        }
+        assertTrue(show(directory.resolve("book"), "").notes().toString().contains("B2 has no stored result"));
     }
 
     record SampledTown(long id, String name) implements Sampled {}
@@ -202,18 +203,17 @@ class ExcelTest {
     }
 
     @Test
-    void aJobWarnsOnceOfFormulasWithoutResults() throws Exception {
+    void aFormulaWithoutAResultIsRefusedIfItIsRead() throws Exception {
         String formula = "<c><f>A2+1</f></c>";
         Path file = workbook(
                 "",
                 "name='A'",
                 row(1, text("id"), text("name")) + row(2, number("1", 0), formula) + row(3, number("2", 0), formula));
-        try (Warnings.Watch warnings = Warnings.watch()) {
-            assertEquals(2, rows(file, Excel.rows("in", Town.class)).size());
-            assertEquals(1, warnings.given().size());
-            String warning = warnings.given().get(0);
-            assertTrue(warning.startsWith("In " + file.toUri() + ", formulas such as that in B2"), warning);
-        }
+        record Id(long id) {}
+        assertRefused(file, Excel.rows("in", Town.class), "the formula in B2", "Open and save");
+        assertAsks(file, "the formula in B2");
+        assertEquals(List.of(new Id(1), new Id(2)), rows(file, Excel.rows("in", Id.class)));
+        assertEquals(List.of("Row[id=1]", "Row[id=2]"), copied(file, "A:A", ""));
     }
 
     @Test
@@ -383,7 +383,8 @@ class ExcelTest {
                 + row(3, text("id"), text("name"))
                 + row(4, number("1", 0), text("Kiel"), text("aside"));
         Path file = workbook("", "name='A'", table + row(5, text("Source: census")));
-        assertWarned("row 5 are left out", List.of(new Town(1, "Kiel")), file, Excel.rows("in", Town.class));
+        assertRefused(file, Excel.rows("in", Town.class), "row 5 may be remarks", "give \"Towns\"");
+        assertEquals(List.of(new Town(1, "Kiel")), rows(file, Excel.rows("in", Town.class, "Towns")));
         assertEquals(List.of(List.of("1", "Kiel")), show(file, "").rows());
         file = workbook("", "name='A'", table + row(5, number("2", 0)));
         try (Warnings.Watch warnings = Warnings.watch(Map.of("rondo.fail-on-warning", "true"))) {
@@ -406,7 +407,7 @@ class ExcelTest {
         file = workbook("", "name='A'", texts + sparse);
         assertEquals(List.of(new Name("Kiel"), new Name("Graz")), rows(file, Excel.rows("in", Name.class)));
         file = workbook("", "name='A'", texts + row(4, text("Source: census")));
-        assertWarned("row 4 are left out", List.of(new Name("Kiel")), file, Excel.rows("in", Name.class));
+        assertRefused(file, Excel.rows("in", Name.class), "row 4 may be remarks");
     }
 
     @Test
@@ -517,39 +518,51 @@ class ExcelTest {
     }
 
     @Test
-    void aCopyWarnsOfTotalsAlsoIfTheirTableIsNamed() throws Exception {
+    void aCopyTellsOfTotalsAlsoIfTheirTableIsNamed() throws Exception {
         declare("displayName='Towns' ref='A1:B3' totalsRowCount='1'");
         Path file = workbook("", "name='A'", towns("Kiel") + row(3, number("1", 0), text("Total")));
         for (String sheet : List.of("", "Towns")) {
-            try (Warnings.Watch warnings = Warnings.watch()) {
-                assertEquals(1, copied(file, sheet, "").size());
-                assertTrue(warnings.given().toString().contains("the totals"), sheet);
-            }
+            assertEquals(1, copied(file, sheet, "").size());
+            assertTrue(show(file, sheet).notes().toString().contains("the totals"), sheet);
         }
     }
 
     @Test
-    void aHeaderNeedsEvidence() throws Exception {
-        String first = row(1, text("Read me")) + row(2, text("Aim"), text("A dashboard"));
-        String second = row(3, text("Source"), text("The census"));
-        Path file = workbook("", "name='A'", first + second);
-        assertAsks(file, "header=false");
+    void aPlainHeaderIsReadAsInCsv() throws Exception {
+        String names = row(1, text("Region"), number("2021", 0));
+        Path file = workbook("", "name='A'", names + row(2, text("North"), number("10.5", 0)));
+        assertEquals(List.of("Row[Region=North, 2021=10.5]"), copied(file, "", ""));
         assertEquals(2, copied(file, "", "header=false").size());
-        assertEquals(1, copied(file, "", "header=true").size());
-        otherParts.put(
-                "xl/styles.xml", "<styleSheet><cellXfs><xf/><xf fontId='1'/><xf borderId='1'/></cellXfs></styleSheet>");
-        assertEquals(
-                1,
-                copied(workbook("", "name='A'", first.replace("<c ", "<c s='1' ") + second), "", "")
-                        .size());
-        assertAsks(workbook("", "name='A'", first.replace("<c ", "<c s='2' ") + second), "header=false");
+    }
+
+    @Test
+    void totalsThatNoTableDeclaresAreRefusedAlsoAfterTheSample() throws Exception {
+        StringBuilder sheet = new StringBuilder(row(1, text("name"), text("n")));
+        for (int row = 2; row < 32; row++) {
+            sheet.append(row(row, text("Kiel"), number("1.25", 0)));
+        }
+        Path file = workbook("", "name='A'", sheet + row(33, text("All"), number("37.5", 0)));
+        assertAsks(file, "line 33 holds the totals");
+        assertEquals(30, copied(file, "", "footer=1").size());
+        assertEquals(31, copied(file, "", "keep-totals").size());
+
+        var table = FileTable.describe(file.toString(), Optional.empty(), OptionalInt.of(3), "", Map.of(), Note::tell);
+        assertRefused(file, Rows.input("in", table), "line 33 holds the totals");
+    }
+
+    @Test
+    void aCopyAsksWhichOfTwoSheetsWithTheSameColumns() throws Exception {
+        Path file = workbook("", "name='North'", towns("Kiel"), "name='South'", towns("Graz"));
+        assertAsks(file, "--sheet '*'");
+        assertEquals(2, copied(file, "*", "").size());
+        assertEquals(1, copied(file, "North", "").size());
     }
 
     @Test
     void cellsAboveOrBesideATableAreLeftOutOnlyOnRequest() throws Exception {
         String table = row(3, text("a"), text("b"), text("c"), text("d"))
                 + row(4, number("1", 0).repeat(4));
-        Path file = workbook("", "name='A'", row(1, text("Kiel"), number("7", 0)) + table);
+        Path file = workbook("", "name='A'", row(1, text("Kiel"), text("DE"), number("7", 0)) + table);
         assertAsks(file, "skip=2");
         assertEquals(1, copied(file, "", "skip=2").size());
         assertEquals(3, copied(file, "", "skip=0 header=false").size());
@@ -573,7 +586,8 @@ class ExcelTest {
         Path file = workbook("", "name='A'", top + row(3, values) + row(4, values));
         assertAsks(file, "skip=1");
         assertEquals(List.of("Row[a=1, b=1, c=1]", "Row[a=1, b=1, c=1]"), copied(file, "", "skip=1"));
-        assertEquals(3, copied(file, "", "header=true").size());
+        assertEquals(2, copied(file, "", "subheader=1").size());
+        assertEquals(3, copied(file, "", "subheader=0").size());
     }
 
     @Test

@@ -1,4 +1,8 @@
 package io.rondo.formats.csv;
+import io.rondo.plan.compress.UnreadableInput;
+import io.rondo.formats.file.Note;
+import io.rondo.formats.shape.Sampled;
+import java.util.ArrayList;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
@@ -20,6 +24,7 @@ import java.util.stream.IntStream;
  * the number of fields and the character set are checked as the rows are found, and the fields column by column.
  */
 final class CsvBatches implements SliceBatches {
+    private final InputFile file;
     private final FileSlice slice;
     private final RowType<?> type;
     private final CsvSource source;
@@ -53,6 +58,7 @@ final class CsvBatches implements SliceBatches {
 
     CsvBatches(InputFile file, FileSlice slice, RowType<?> type, CsvOptions options) throws IOException {
         source = new CsvSource(file, slice);
+        this.file = file;
         this.slice = slice;
         this.type = type;
         columns = new Column[type.fields().size()];
@@ -63,7 +69,7 @@ final class CsvBatches implements SliceBatches {
             CsvTable table = options.header()
                     ? new HeaderSearch(head, options, type, syntaxes).find()
                     : HeaderlessTable.find(head, type, syntaxes);
-            dialect = DialectSearch.complete(head, options, table);
+            dialect = DialectSearch.complete(head, options, table.withoutSubheader(head, options));
             laterMark = dialect.hasDecimalMark() ? null : new LaterMark(file, slice, dialect);
             byte[] headerLine = table.names() == null ? null : head.bytes(table.names());
             text = source.rows(dialect);
@@ -120,6 +126,9 @@ final class CsvBatches implements SliceBatches {
             return -1;
         }
         batches++;
+        if (Sampled.class.isAssignableFrom(type.javaClass()) && check.isEmptyFrom(scanner.start(scanned))) {
+            refuseTotals();
+        }
         recodes =
                 !scanner.isAscii() && !source.charset().isUtf8(text.bytes(), scanner.start(0), scanner.start(scanned));
         boolean regular = scanner.isRegular() && !recodes;
@@ -138,6 +147,53 @@ final class CsvBatches implements SliceBatches {
             }
         }
         return count;
+    }
+
+    /** For a batch that may end the file. Only a row that the first rows do not rule out makes it read more of them. */
+    private void refuseTotals() throws IOException {
+        List<List<String>> end = new ArrayList<>();
+        for (int row = scanned - 1; row >= 0 && end.size() < Totals.LAST_ROWS; row--) {
+            if (!check.isSkipped(row) && !check.isEmpty(row)) {
+                end.add(0, cells(row));
+            }
+        }
+        Optional<Totals> totals = Totals.among(end, dialect.options(), dialect.numbers());
+        if (totals.isPresent() && addFile(totals.get())) {
+            Optional<String> problem = totals.get().problem(dialect.options());
+            if (problem.isPresent()) {
+                throw new UnreadableInput(Note.refusal(problem.get()).in(slice.uri()).text());
+            }
+        }
+    }
+
+    private boolean addFile(Totals totals) throws IOException {
+        if (slice.start() == 0 && batches == 1 && text.exhausted()) {
+            return addBatch(totals, scanned);
+        }
+        var whole = new FileSlice(slice.uri(), slice.identity(), 0, slice.fileLength(), slice.fileLength(), slice.hosts(), slice.compression());
+        try (var all = new CsvBatches(file, whole, type, dialect.options())) {
+            boolean open = true;
+            for (int rows; open && (rows = all.scanner.next()) > 0; ) {
+                open = all.addBatch(totals, rows);
+            }
+            return open;
+        }
+    }
+
+    private boolean addBatch(Totals totals, int rows) {
+        return IntStream.range(0, rows)
+                .filter(row -> check.isEmpty(row) ? !WithoutFooter.isBlank(dialect.syntax().delimiter()) : !check.isSkipped(row))
+                .allMatch(row -> totals.add(cells(row), scanner.line(row)));
+    }
+
+    private List<String> cells(int row) {
+        var field = new CsvField(dialect.syntax());
+        List<String> cells = new ArrayList<>();
+        for (int i = 0; scanner.fault(row) == null && i < scanner.fields(row); i++) {
+            field.set(text.bytes(), scanner.start(row, i), scanner.end(row, i), true);
+            cells.add(source.charset().decode(field.bytes, field.start, field.end));
+        }
+        return cells;
     }
 
     /** Reports a bad row. Throws {@link BadValue} for a row that shows that the file needs an option. */

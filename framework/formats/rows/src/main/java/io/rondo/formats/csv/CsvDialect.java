@@ -53,6 +53,11 @@ record CsvDialect(
                 && (delimiter < 0 || line.lastIndexOf(' ', delimiter) > 0);
     }
 
+    /** Whether the file, and a line of it with wrong quotes, might be read with quotes as text. */
+    boolean mayHaveNoQuotes(String line) {
+        return !has(Habit.QUOTES) && line.chars().filter(each -> each == syntax.delimiter()).count() < Math.max(usualWidth, header.width());
+    }
+
     boolean hasDecimalMark() {
         return numbers == NumberStyle.POINT || numbers == NumberStyle.COMMA;
     }

@@ -13,8 +13,8 @@ import java.util.List;
 public record CsvEncoding(CsvOptions options) implements RowEncoding {
     /** Throws {@link IllegalPlan} for options that only inputs can have. */
     public static CsvEncoding ofOutput(CsvOptions options) {
-        if (options.gives(CsvOption.WIDTHS)) {
-            throw new IllegalPlan("Fields of fixed widths can be read, but not written. Give the output a delimiter.");
+        if (options.gives(CsvOption.WIDTHS) || options.isOn(CsvOption.SPACES)) {
+            throw new IllegalPlan("Fields of fixed widths or between runs of spaces can be read, but not written. Give the output a delimiter.");
         } else if (options.gives(CsvOption.LONG_DELIMITER)
                 && CsvSyntax.of(options).quote() == CsvSyntax.NONE) {
             throw new IllegalPlan(
@@ -43,7 +43,7 @@ public record CsvEncoding(CsvOptions options) implements RowEncoding {
         if (!options.header()) {
             return Columns.UNKNOWN;
         }
-        CsvPreview head = CsvPreview.of(file, whole, "", 1);
+        CsvPreview head = CsvPreview.of(file, whole, "spaces=false", 1);
         List<String> first = head.header() || head.rows().isEmpty()
                 ? head.names()
                 : head.rows().get(0);

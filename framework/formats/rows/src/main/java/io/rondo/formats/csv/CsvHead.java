@@ -139,6 +139,19 @@ final class CsvHead {
         return lines;
     }
 
+    /** The lines of the file in which rows begin, from 1. */
+    long[] linesOf(List<Row> ascending) {
+        long[] lines = new long[ascending.size()];
+        long line = skipped + 1;
+        for (int row = 0, at = start; row < lines.length; row++) {
+            for (; at < ascending.get(row).start(); at = text.nextLine(at)) {
+                line++;
+            }
+            lines[row] = line;
+        }
+        return lines;
+    }
+
     String charsetName() {
         return charset.ofFile().name();
     }

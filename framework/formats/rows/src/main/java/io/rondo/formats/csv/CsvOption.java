@@ -24,6 +24,9 @@ enum CsvOption {
     LONG_ROWS,
     FOOTER,
     WIDTHS,
+    SPACES,
+    SUBHEADER,
+    KEEP_TOTALS,
     LONG_DELIMITER,
     SPREADSHEETS,
     PATTERNS;
@@ -66,7 +69,7 @@ enum CsvOption {
                         value.matches("[1-9]\\d{0,5}(,[1-9]\\d{0,5})*+")
                                 ? null
                                 : "numbers of characters, such as 8,20,5";
-                    case SKIP, FOOTER -> value.matches("\\d{1,9}") ? null : "a number of lines, 0 or more";
+                    case SKIP, FOOTER, SUBHEADER -> value.matches("\\d{1,9}") ? null : "a number of lines, 0 or more";
                     case COMMENT -> sign ? null : "an ASCII sign other than the delimiter, such as #";
                     case QUOTE ->
                         (sign && !value.equals("\\")) || value.equals(NONE)

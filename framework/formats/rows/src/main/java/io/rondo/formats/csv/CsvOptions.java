@@ -52,6 +52,7 @@ public record CsvOptions(
         Map<String, String> changed = othersWith(CsvOption.DELIMITER, other == ',' ? "," : null);
         changed.remove(CsvOption.LONG_DELIMITER.word());
         changed.remove(CsvOption.WIDTHS.word());
+        changed.remove(CsvOption.SPACES.word());
         return new CsvOptions(other, header, multiline, nullText, changed);
     }
 
@@ -72,6 +73,11 @@ public record CsvOptions(
                 .with(
                         CsvOption.WIDTHS,
                         Arrays.stream(widths).mapToObj(Integer::toString).collect(Collectors.joining(",")));
+    }
+
+    /** Reads fields with any number of spaces or tabs around them. One task reads each file. */
+    public CsvOptions withSpaces() {
+        return withDelimiter(RewrittenText.SEPARATOR).with(CsvOption.SPACES, "true");
     }
 
     public CsvOptions withoutHeader() {
@@ -104,6 +110,11 @@ public record CsvOptions(
     /** Skips this many lines at the start of each input file, and looks no further for the header. */
     public CsvOptions withSkippedLines(int lines) {
         return with(CsvOption.SKIP, Integer.toString(lines));
+    }
+
+    /** Skips this many rows right below the header of each input file, such as units, not counting blank ones. */
+    public CsvOptions withSubheaderRows(int rows) {
+        return with(CsvOption.SUBHEADER, Integer.toString(rows));
     }
 
     /** Skips this many lines at the end of each input file, not counting blank ones. One task reads each file. */
@@ -205,7 +216,11 @@ public record CsvOptions(
 
     /** Long delimiters are told from text by the quotes before the dialect is looked for. */
     boolean leavesQuoteOpen() {
-        return !gives(CsvOption.QUOTE) && !gives(CsvOption.LONG_DELIMITER);
+        return !gives(CsvOption.QUOTE) && !gives(CsvOption.LONG_DELIMITER) && !isOn(CsvOption.SPACES);
+    }
+
+    int subheaderRows() {
+        return gives(CsvOption.SUBHEADER) ? Integer.parseInt(text(CsvOption.SUBHEADER)) : 0;
     }
 
     int footerLines() {
@@ -214,14 +229,14 @@ public record CsvOptions(
 
     /** Whether the text passes through a {@link RewrittenText}, which must see it from its start. */
     boolean rewritesText() {
-        return footerLines() > 0 || gives(CsvOption.WIDTHS) || gives(CsvOption.LONG_DELIMITER);
+        return footerLines() > 0 || gives(CsvOption.WIDTHS) || gives(CsvOption.LONG_DELIMITER) || isOn(CsvOption.SPACES);
     }
 
     /** What stands between two fields in a file. */
     String delimiterText() {
         return gives(CsvOption.WIDTHS)
                 ? ""
-                : others.getOrDefault(CsvOption.LONG_DELIMITER.word(), String.valueOf(delimiter));
+                : others.getOrDefault(CsvOption.LONG_DELIMITER.word(), isOn(CsvOption.SPACES) ? " " : String.valueOf(delimiter));
     }
 
     List<String> nullTexts() {

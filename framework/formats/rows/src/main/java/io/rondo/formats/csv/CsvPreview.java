@@ -1,4 +1,8 @@
 package io.rondo.formats.csv;
+import java.util.Comparator;
+import java.util.stream.IntStream;
+import java.util.function.IntToLongFunction;
+import java.util.function.Consumer;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
@@ -64,8 +68,9 @@ public record CsvPreview(
         try (var source = new CsvSource(file, whole)) {
             var head = new CsvHead(source.head(given), source.charset());
             List<Note> notes = new ArrayList<>(earlier);
-            CsvTable table = TableGuess.of(
-                    head, given, DialectSearch.begin(head, given), hasHeader, HeaderEvidence.OF_TEXT, notes::add);
+            CsvTable guessed = TableGuess.of(
+                    head, given, DialectSearch.begin(head, given), hasHeader, notes::add);
+CsvTable table = guessed.withoutSubheader(head, given);
             CsvDialect dialect = DialectSearch.complete(head, given, table);
             int bytes = Math.max(
                     CsvHead.SURVEY_BYTES,
@@ -81,10 +86,13 @@ public record CsvPreview(
                 return of(file, whole, remedy.get().options(), hasHeader, maxRows, all);
             }
             sorted.explain(notes::add);
+            List<Row> good = complete ? withEmptyLastRows(head, dialect.syntax(), sorted.good()) : sorted.good();
+            long[] lines = head.linesOf(good);
+            noteOtherRows(good.stream().map(Row::values).toList(), row -> lines[row], table.names() != null, complete, given, dialect.numbers(), notes::add);
             int width = sorted.width();
             CsvOptions needed = table.names() == null ? given.withoutHeader() : given;
-            if (table.names() == null && table.firstRow() > head.start()) {
-                needed = needed.withSkippedLines(Math.toIntExact(dialect.linesBefore()));
+            if (table.names() == null && hasTitle(head, guessed, given)) {
+                needed = needed.withSkippedLines(Math.toIntExact(head.linesBefore(guessed.firstRow())));
             }
             if (width == 1 && dialect.syntax().delimiter() == ';' && !given.gives(CsvOption.DELIMITER)) {
                 needed = needed.withDelimiter(';');
@@ -92,7 +100,7 @@ public record CsvPreview(
             if (width > 1 && !given.gives(CsvOption.SKIP_EMPTY_ROWS) && hasRowOfDelimiters(head, table, found)) {
                 needed = needed.withoutEmptyRows();
                 notes.add(
-                        Note.warning(
+                        Note.notice(
                                 "rows of nothing but delimiters are left out. To read them as nulls, use -D rondo.csv=skip-empty-rows=false"));
             }
             return new CsvPreview(
@@ -114,6 +122,53 @@ public record CsvPreview(
                     dialect.numbers(),
                     complete);
         }
+    }
+
+    /**
+     * Refuses the rows of a sample that are no data: units or questions below the header, and totals at the end.
+     *
+     * @param lines gives the line of a row
+     * @param complete whether the table has no further rows
+     */
+    public static void noteOtherRows(List<List<String>> rows, IntToLongFunction lines, boolean header, boolean complete, CsvOptions options, NumberStyle numbers, Consumer<Note> notes) {
+        int top = header && !options.gives(CsvOption.SUBHEADER) ? Subheader.rowsOf(rows) : 0;
+        if (top > 0) {
+            long last = lines.applyAsLong(top - 1);
+            notes.accept(Note.refusal((top == 1 ? "line " + last + " has" : "lines " + lines.applyAsLong(0) + " to " + last + " have")
+                    + " words where the other rows have numbers or dates, as units or questions below a header do."
+                    + " To leave that out, use -D rondo.csv=subheader=" + top + " if each file begins so. If line " + last
+                    + " is the header, use -D rondo.csv=skip=" + (last - 1) + ". If it is a row, use -D rondo.csv=subheader=0"));
+        } else if (complete) {
+            Totals.among(rows.subList(Math.max(0, rows.size() - 2 * Totals.LAST_ROWS), rows.size()), options, numbers)
+                    .filter(totals -> IntStream.range(0, rows.size()).allMatch(row -> totals.add(rows.get(row), lines.applyAsLong(row))))
+                    .flatMap(totals -> totals.problem(options))
+                    .map(Note::refusal)
+                    .ifPresent(notes);
+        }
+    }
+
+    /** Adds the rows of delimiters among and after the last rows, since a footer counts them. */
+    private static List<Row> withEmptyLastRows(CsvHead head, CsvSyntax syntax, List<Row> rows) throws IOException {
+        if (rows.isEmpty() || WithoutFooter.isBlank(syntax.delimiter())) {
+            return rows;
+        }
+        int from = Math.min(rows.size() - 1, Math.max(Subheader.MAX_ROWS, rows.size() - Totals.LAST_ROWS));
+        List<Row> all = new ArrayList<>(rows);
+        for (int at = rows.get(from).next(); head.hasLine(at); ) {
+            Row row = head.row(syntax, at);
+            if (row.isBlank() && row.width() > 1) {
+                all.add(row);
+            }
+            at = row.next();
+        }
+        all.sort(Comparator.comparingInt(Row::start));
+        return all;
+    }
+
+    /** Comments need not be counted, and another file may have more of them. */
+    private static boolean hasTitle(CsvHead head, CsvTable table, CsvOptions given) throws IOException {
+        int above = table.firstRow() - head.start();
+        return above > 0 && !(given.gives(CsvOption.COMMENT) && head.rows(table.syntax(), head.start(), 1, above).isEmpty());
     }
 
     /** Whether one of the blank rows that are not shown is one that a job might read as nulls. */
@@ -155,7 +210,7 @@ public record CsvPreview(
         words.add(
                 options.gives(CsvOption.WIDTHS)
                         ? "fixed widths"
-                        : options.gives(CsvOption.LONG_DELIMITER)
+                        : options.isOn(CsvOption.SPACES) ? "spaces" : options.gives(CsvOption.LONG_DELIMITER)
                                 ? "'" + options.delimiterText() + "'"
                                 : table.header().width() == 1 ? "one column" : syntax.delimiters());
         words.add(head.charsetName());

@@ -33,6 +33,7 @@ final class CsvScanner {
 
     private final CsvSource source;
     private final CsvText text;
+    private final CsvDialect dialect;
     private final RowParser parser;
     private final byte delimiter;
     private final byte quote;
@@ -80,6 +81,7 @@ final class CsvScanner {
     CsvScanner(CsvSource source, CsvText text, CsvDialect dialect, long firstLine) {
         this.source = source;
         this.text = text;
+        this.dialect = dialect;
         this.firstLine = firstLine;
         CsvSyntax syntax = dialect.syntax();
         parser = new RowParser(text, syntax, dialect.options().multiline());
@@ -158,7 +160,7 @@ final class CsvScanner {
         }
         if (parser.fault() != null && parser.lines() > RowParser.MAX_LINES) { // to go on would take quadratic time
             if (rows == 0) {
-                throw parser.problem();
+                throw parser.problem(dialect);
             }
             return false;
         }
@@ -169,7 +171,7 @@ final class CsvScanner {
         for (int field = 0; field < parser.fields(); field++) {
             separators[++last] = parser.separator(field);
         }
-        faults[rows] = parser.fault() == null ? null : parser.problem();
+        faults[rows] = parser.fault() == null ? null : parser.problem(dialect);
         innerFeeds[rows] = parser.fault() == null ? parser.lines() - 1 : 0;
         rowStarts[++rows] = last;
         parsed = true;

@@ -23,6 +23,7 @@ final class CsvSetting {
             "tab", "\t",
             "\\t", "\t",
             "space", " ",
+            "ctrl-a", "\1",
             "comma", ",",
             "point", ".",
             "semicolon", ";",
@@ -62,7 +63,7 @@ final class CsvSetting {
         CsvOptions all = program;
         for (Map.Entry<CsvOption, String> each : values.entrySet()) { // the delimiter is the first
             each.getKey().check(each.getValue(), '\0');
-            boolean cutsFields = each.getKey() == CsvOption.LONG_DELIMITER || each.getKey() == CsvOption.WIDTHS;
+            boolean cutsFields = each.getKey() == CsvOption.LONG_DELIMITER || each.getKey() == CsvOption.WIDTHS || each.getKey() == CsvOption.SPACES;
             all = program.gives(cutsFields ? CsvOption.DELIMITER : each.getKey())
                     ? all
                     : with(all, each.getKey(), each.getValue());
@@ -80,6 +81,7 @@ final class CsvSetting {
                 options.withFieldWidths(Stream.of(value.split(",", -1))
                         .mapToInt(Integer::parseInt)
                         .toArray());
+            case SPACES -> Boolean.parseBoolean(value) ? options.withSpaces() : options.with(option, value);
             case HEADER -> Boolean.parseBoolean(value) ? options : options.withoutHeader();
             case MULTILINE -> Boolean.parseBoolean(value) ? options.withMultiline() : options;
             default -> options.with(option, value);
@@ -120,6 +122,8 @@ final class CsvSetting {
             case LONG_DELIMITER -> "withDelimiter(" + literal(value, '"') + ")";
             case WIDTHS -> "withFieldWidths(" + value.replace(",", ", ") + ")";
             case FOOTER -> "withFooterLines(" + options.footerLines() + ")";
+            case SUBHEADER -> "withSubheaderRows(" + options.subheaderRows() + ")";
+            case SPACES -> options.isOn(option) ? "withSpaces()" : null;
             case LONG_ROWS -> options.isOn(option) ? "withLongRows()" : null;
             case NULL ->
                 options.nullTexts().stream()
@@ -134,13 +138,13 @@ final class CsvSetting {
             case SKIP_EMPTY_ROWS -> options.isOn(option) ? "withoutEmptyRows()" : null;
             case TRIM -> "withTrimming(" + value + ")";
             case DECIMAL -> "withDecimalMark('" + value + "')";
-            case HEADER, MULTILINE, SPREADSHEETS, PATTERNS -> null;
+            case HEADER, MULTILINE, KEEP_TOTALS, SPREADSHEETS, PATTERNS -> null;
         };
     }
 
     /** A text or a character as Java source. */
     static String literal(String text, char quote) {
-        String escaped = text.replace("\\", "\\\\").replace("\t", "\\t");
+        String escaped = text.replace("\\", "\\\\").replace("\t", "\\t").replace("\1", "\\001");
         return quote + escaped.replace(String.valueOf(quote), "\\" + quote) + quote;
     }
 }

@@ -18,6 +18,9 @@ record CsvSyntax(char delimiter, int quote, int comment, boolean escapes, boolea
     /** The delimiters that are found without an option, the most likely first. */
     static final String DELIMITERS = ",;\t|";
 
+    /** The delimiter of Hive's text files. */
+    static final char HIVE = 1;
+
     /** What the options give, and RFC 4180 for the rest. */
     static CsvSyntax of(CsvOptions options) {
         String quote = options.text(CsvOption.QUOTE);
@@ -71,6 +74,7 @@ record CsvSyntax(char delimiter, int quote, int comment, boolean escapes, boolea
             case ';' -> "semicolons";
             case '\t' -> "tabs";
             case '|' -> "bars";
+            case HIVE -> "Ctrl-A";
             case RewrittenText.SEPARATOR -> "the given delimiter";
             default -> "'" + delimiter + "'";
         };

@@ -142,6 +142,11 @@ final class CsvText {
         return end;
     }
 
+    /** The index after the start of the line that follows the {@link #end}. */
+    int filled() {
+        return filled;
+    }
+
     long position(int index) {
         return position + index;
     }

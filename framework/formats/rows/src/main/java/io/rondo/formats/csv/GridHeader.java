@@ -59,11 +59,10 @@ public final class GridHeader {
             SortedMap<Integer, List<String>> rows,
             GridOptions options,
             boolean hasHeader,
-            HeaderEvidence evidence,
             Consumer<Note> notes)
             throws IOException {
         CsvHead head = head(rows);
-        return new GridHeader(head, TableGuess.of(head, ofLines(options), SYNTAX, hasHeader, evidence, notes));
+        return new GridHeader(head, TableGuess.of(head, ofLines(options), SYNTAX, hasHeader, notes));
     }
 
     private static CsvOptions ofLines(GridOptions options) {

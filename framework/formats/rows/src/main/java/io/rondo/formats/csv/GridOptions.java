@@ -25,6 +25,10 @@ public record GridOptions(CsvOptions given) {
         return givesFirstRow() ? Integer.parseInt(given.text(CsvOption.SKIP)) : 0;
     }
 
+    public int subheaderRows() {
+        return given.subheaderRows();
+    }
+
     public int footerRows() {
         return given.footerLines();
     }

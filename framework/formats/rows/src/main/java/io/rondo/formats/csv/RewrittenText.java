@@ -25,6 +25,8 @@ abstract class RewrittenText extends InputStream {
         InputStream table = options.footerLines() > 0 ? new WithoutFooter(in, options.footerLines()) : in;
         if (options.gives(CsvOption.WIDTHS)) {
             return new FixedWidths(table, options.text(CsvOption.WIDTHS), charset.equals(StandardCharsets.UTF_8));
+        } else if (options.isOn(CsvOption.SPACES)) {
+            return new SpacedFields(table, CsvSyntax.of(options));
         }
         return options.gives(CsvOption.LONG_DELIMITER)
                 ? new LongDelimiters(table, options.delimiterText().getBytes(charset), CsvSyntax.of(options))

@@ -79,16 +79,29 @@ final class RowCheck {
                         bytes, Math.min(end, CsvHead.afterMark(bytes, start)), end, headerLine, 0, headerLine.length);
     }
 
+    boolean isEmpty(int row) {
+        return isEmpty(text.bytes(), scanner.start(row), scanner.end(row));
+    }
+
+    /** Whether the window has only empty rows from an index on, as it has at the end of the file. */
+    boolean isEmptyFrom(int start) {
+        return isEmpty(text.bytes(), start, text.filled(), " \t\r\n");
+    }
+
     private boolean isComment(int row) {
         return dialect.isComment(charset.decode(text.bytes(), scanner.start(row), scanner.end(row)));
     }
 
     private boolean isEmpty(byte[] bytes, int start, int end) {
+        return isEmpty(bytes, start, end, " \t");
+    }
+
+    private boolean isEmpty(byte[] bytes, int start, int end, String blanks) {
         for (int at = start; at < end; at++) {
             byte each = bytes[at];
             if (each == syntax.quote() && bytes[at + 1] == each && bytes[at + 2] != each) {
                 at++;
-            } else if (each != syntax.delimiter() && each != ' ' && each != '\t' && each != END_OF_FILE) {
+            } else if (each != syntax.delimiter() && blanks.indexOf(each) < 0 && each != END_OF_FILE) {
                 return false;
             }
         }

@@ -1,4 +1,5 @@
 package io.rondo.formats.csv;
+import java.nio.charset.StandardCharsets;
 
 import io.rondo.engine.recorded.Advice;
 import io.rondo.formats.row.BadValue;
@@ -27,6 +28,8 @@ final class RowParser {
     static final Advice MULTILINE = CsvOption.advice("withMultiline()", "multiline");
     static final Advice BACKSLASHES = CsvOption.advice("withBackslashEscapes()", "backslash-escapes");
     static final Advice NO_QUOTES = CsvOption.advice("withoutQuotes()", "quote=none");
+
+    static final String DOUBLE_THEM = "A quote within a quoted field must be doubled, so correct that line";
 
     /** What can be wrong with the quotes or the width of a row. */
     enum Fault {
@@ -191,7 +194,11 @@ final class RowParser {
     }
 
     /** Words the fault. */
-    BadValue problem() {
+    BadValue problem(CsvDialect dialect) {
+        if (fault == Fault.TEXT_AFTER_QUOTE && !openAfterBackslash
+                && !dialect.mayHaveNoQuotes(new String(text.bytes(), start, text.nextLine(start) - start, StandardCharsets.ISO_8859_1))) {
+            return new BadValue(wrongQuotes() + DOUBLE_THEM);
+        }
         return MULTILINE.on(NO_QUOTES.on(BACKSLASHES.on(new BadValue(wordsOfFault()))));
     }
 

@@ -87,7 +87,17 @@ final class SampledRows {
     /** @param complete whether these are all rows of the file */
     Optional<Remedy> remedy(boolean complete) throws IOException {
         CsvOptions options = dialect.options();
-        Optional<String> delimiter = options.gives(CsvOption.DELIMITER) ? Optional.empty() : longDelimiter();
+        List<String> first = options.gives(CsvOption.DELIMITER) ? List.of() : firstLines();
+        List<String> filled = first.stream().filter(line -> !line.isBlank()).toList();
+        if (2 * filled.stream().filter(line -> line.indexOf(CsvSyntax.HIVE) >= 0).count() > filled.size()) {
+            CsvOptions hive = options.withDelimiter(CsvSyntax.HIVE);
+            hive = options.gives(CsvOption.QUOTE) ? hive : hive.withoutQuotes();
+            return Optional.of(new Remedy(
+                    options.gives(CsvOption.NULL) ? hive : hive.withNullText("\\N"),
+                    Note.notice("the fields are read as Hive writes them: between Ctrl-A, without quotes, and with \\N for null."
+                            + " To read them as CSV, use -D rondo.csv=delimiter=ctrl-a")));
+        }
+        Optional<String> delimiter = longDelimiter(filled);
         if (delimiter.isPresent()) {
             return Optional.of(
                     new Remedy(
@@ -95,6 +105,14 @@ final class SampledRows {
                             Note.notice(
                                     "each line has " + delimiter.get()
                                             + " equally often, so that is taken for the delimiter. Name another as in -D rondo.csv=delimiter=comma")));
+        }
+        boolean hasComments = !first.isEmpty() && first.get(0).startsWith("#") && !options.gives(CsvOption.COMMENT);
+        if (!options.gives(CsvOption.SPACES)
+                && SpacedFields.areIn(first.stream().filter(line -> !line.startsWith("#")).toList(), dialect.syntax().delimiter())) {
+            return Optional.of(new Remedy(
+                    hasComments ? options.withSpaces().withComments('#') : options.withSpaces(),
+                    Note.notice("spaces are taken to separate the fields" + (hasComments ? ", and # to begin a comment" : "")
+                            + ". If they do not, use -D rondo.csv=spaces=false")));
         }
         if (options.leavesQuoteOpen() && hasTextInQuotes()) {
             return Optional.of(new Remedy(
@@ -116,9 +134,9 @@ final class SampledRows {
         return Optional.of(
                 new Remedy(
                         options.withFooterLines(lines),
-                        Note.warning(
-                                lineOf(bad.get(0))
-                                        + " and what follows it are left out as a footer. If those are rows, use -D rondo.csv='footer=0 short-rows'")));
+                        Note.refusal(lineOf(bad.get(0))
+                                + " and what follows it may be a footer, or rows that lack fields. To leave that out, use -D rondo.csv=footer="
+                                + lines + ". If those are rows, use -D rondo.csv='footer=0 short-rows'")));
     }
 
     /** Most files with tabs have no quoting, which the first rows need not show. */
@@ -141,15 +159,20 @@ final class SampledRows {
                 && good.stream().allMatch(row -> row.filledWidth() < width);
     }
 
-    private Optional<String> longDelimiter() throws IOException {
+    /** Blank lines and comments do not count towards their number. */
+    private List<String> firstLines() throws IOException {
         List<String> lines = new ArrayList<>();
-        for (int at = head.start();
-                lines.size() < LINES_FOR_DELIMITER && at < CsvText.SAMPLE_BYTES && head.hasLine(at);
+        for (int at = head.start(), left = LINES_FOR_DELIMITER;
+                left > 0 && at < CsvText.SAMPLE_BYTES && head.hasLine(at);
                 at = head.nextLine(at)) {
-            if (!head.line(at).isBlank()) {
-                lines.add(head.line(at));
-            }
+            String line = head.line(at);
+            lines.add(line);
+            left -= line.isBlank() || line.startsWith("#") ? 0 : 1;
         }
+        return lines;
+    }
+
+    private Optional<String> longDelimiter(List<String> lines) {
         String own = String.valueOf(dialect.syntax().delimiter());
         boolean fits = width > 1 && bad.isEmpty() && head.linesBefore(table.firstRow()) <= 1;
         return LONG_DELIMITERS.stream()
@@ -199,11 +222,11 @@ final class SampledRows {
         }
         comments.stream()
                 .limit(1)
-                .forEach(row -> notes.accept(Note.warning("comments such as " + lineOf(row) + " are left out")));
+                .forEach(row -> notes.accept(Note.notice("comments such as " + lineOf(row) + " are left out")));
         repeatedHeaders.stream()
                 .limit(1)
                 .forEach(row ->
-                        notes.accept(Note.warning("repeats of the header, such as " + lineOf(row) + ", are left out")));
+                        notes.accept(Note.notice("repeats of the header, such as " + lineOf(row) + ", are left out")));
         bad.stream().limit(1).forEach(row -> notes.accept(Note.notice(lineOf(row) + " " + problemOf(row))));
     }
 
@@ -216,6 +239,9 @@ final class SampledRows {
                     || head.line(row.start())
                             .contains("\\" + (char) dialect.syntax().quote());
             String escapes = dialect.syntax().escapes() ? "backslash-escapes=false" : "backslash-escapes";
+            if (!backslash && !dialect.mayHaveNoQuotes(head.line(row.start()))) {
+                return "has wrong quotes. " + RowParser.DOUBLE_THEM;
+            }
             return "has wrong quotes. See whether -D rondo.csv=" + (backslash ? escapes : "quote=none") + " fits";
         }
         String problem = "does not have " + table.header().width() + " fields, but " + row.width();

@@ -59,11 +59,20 @@ final class TableGuess {
         }
     }
 
-    /** A title may have a label and its value. */
-    private static boolean looksLikeData(Row row) {
-        return !isComment(row)
-                && row.filledFields() > 2
-                && row.values().stream().anyMatch(value -> value.strip().matches("-?\\d+([.,]\\d+)?"));
+    /**
+     * A title may have a label and its value, and between spaces it has words and a year. Above a table without a header,
+     * a line with delimiters may be that header, or a row.
+     */
+    private static boolean mayBeRows(List<Row> above, CsvTable table, CsvOptions options) {
+        boolean spaced = options.isOn(CsvOption.SPACES);
+        return above.stream().filter(row -> row.filledFields() > 1).count() > MAX_FACTS
+                || above.stream().anyMatch(row -> {
+                    long numbers = row.values().stream()
+                            .filter(value -> value.strip().matches("-?\\d+([.,]\\d+)?"))
+                            .count();
+                    return (row.filledFields() > 2 && numbers > (spaced ? row.width() / 2 : 0))
+                            || (table.names() == null && row.width() > 1 && !spaced);
+                });
     }
 
     /** A header may call its first column #. */
@@ -82,7 +91,6 @@ final class TableGuess {
             CsvOptions options,
             List<CsvSyntax> syntaxes,
             boolean hasHeader,
-            HeaderEvidence evidence,
             Consumer<Note> notes)
             throws IOException {
         Shape best = bestShape(head, syntaxes);
@@ -93,28 +101,24 @@ final class TableGuess {
         int start = table.names() == null ? table.firstRow() : table.names().start();
         int line = Math.toIntExact(head.linesBefore(start) + 1);
         if (best.rows().get(0).start() < start) {
-            boolean inDoubt = best.rows().stream().anyMatch(row -> row.start() < start && looksLikeData(row))
-                    || evidence.hasRowsAbove(line, options.header() && table.names() == null);
+            List<Row> titles = best.rows().stream().filter(row -> row.start() < start && !isComment(row)).toList();
             String above = "the lines above line " + line;
+            String earlier = "If the table begins earlier, give the number of lines above it, as in -D rondo.csv=skip=0";
             notes.accept(
-                    inDoubt
+                    mayBeRows(titles, table, options)
                             ? Note.refusal(above
                                     + " may be a title or a part of the table. To have them left out, use -D rondo.csv=skip="
-                                    + (line - 1) + ". " + evidence.wayToEarlierLines())
-                            : Note.warning(above + " are left out as a title. " + evidence.wayToEarlierLines()));
+                                    + (line - 1) + ". " + earlier)
+                            : Note.notice(above + " are left out as a title. " + earlier));
         }
         if (options.header() && table.names() == null) {
             notes.accept(
                     Note.notice(
                             "line " + line
                                     + " is taken for a row, and not for a header. If it names the columns, use -D rondo.csv=header=true"));
-        } else if (options.header() && !hasHeader && !options.gives(CsvOption.SKIP) && evidence.hasNamesBelow(line)) {
-            notes.accept(Note.refusal("both line " + line + " and the next one may name the columns. To take the next"
-                    + " one, use -D rondo.csv=skip=" + line + ". If that is a row, use -D rondo.csv=header=true"));
         } else if (options.header() && !hasHeader && isInDoubt(head.row(best.syntax(), start), best.rows())) {
-            String doubt = "line " + line
-                    + " is taken for the header, although little sets it apart. If it is a row, use -D rondo.csv=header=false, and otherwise -D rondo.csv=header=true";
-            evidence.doubtAbout(line).ifPresent(level -> notes.accept(new Note(level, doubt)));
+            notes.accept(Note.warning("line " + line
+                    + " is taken for the header, although little sets it apart. If it is a row, use -D rondo.csv=header=false, and otherwise -D rondo.csv=header=true"));
         }
         return table.names() == null || options.isOn(CsvOption.LONG_ROWS)
                 ? table
@@ -143,7 +147,7 @@ final class TableGuess {
         if (width == named + 1 && hasNamesOfRows(table.names(), usual)) {
             names = ColumnNames.numbered(names);
             names.add(0, ColumnNames.OF_ROW_NAMES);
-            notes.accept(Note.warning(
+            notes.accept(Note.notice(
                     "the rows have one field more than the header. It is taken to be the first, as R writes it. If it is"
                             + " the last, rename " + ColumnNames.OF_ROW_NAMES + " to " + last
                             + ", and check the types"));
@@ -199,7 +203,8 @@ final class TableGuess {
                 ? best.rows().get(0)
                 : withRowsAbove(firstOfTable(belowFacts(best.rows()), width), best.rows());
         CsvSyntax syntax = best.syntax();
-        if (!options.header() || first.fault() != null || (!hasHeader && isData(first, best.rows()))) {
+        boolean isRow = syntax.delimiter() == CsvSyntax.HIVE ? !namesNumbers(first, best.rows()) : isData(first, best.rows());
+        if (!options.header() || first.fault() != null || (!hasHeader && isRow)) {
             List<String> names = new ArrayList<>();
             while (names.size() < (first.fault() == null ? first.width() : width)) {
                 names.add(ColumnNames.atPlace(names.size() + 1));

@@ -92,7 +92,7 @@ public enum FileFormat {
             return CSV;
         } else if (isJson(new JsonFile(file, slice, Optional.of(charset)), head)) {
             return JSON;
-        } else if (isTextOutput(slice)) {
+        } else if (isTextOutput(file, slice)) {
             return hasEvenTabs(LineColumn.firstLines(file, slice, request, TRIED_ROWS)) ? CSV : TEXT;
         }
         return !hasCommaInTime(head) && isCsv(file, slice, charset, name.matches(".*\\.log(\\..*)?")) ? CSV : TEXT;
@@ -107,9 +107,9 @@ public enum FileFormat {
         return slice.uri().substring(slice.uri().lastIndexOf('/') + 1);
     }
 
-    /** Whether the name is one that Rondo and Hadoop give to text, which has no header and no quotes. */
-    static boolean isTextOutput(FileSlice slice) {
-        return name(slice).matches("part-([mr]-)?\\d+(-[0-9a-f-]{36,45})?(\\.(gz|bz2|zst|deflate|lz4|snappy))?");
+    /** Whether the name is one that Rondo and Hadoop give to text, which has no header and no quotes. Hive's has Ctrl-A. */
+    static boolean isTextOutput(InputFile file, FileSlice slice) throws IOException {
+        return name(slice).matches("part-([mr]-)?\\d+(-[0-9a-f-]{36,45})?(\\.(gz|bz2|zst|deflate|lz4|snappy))?") && !head(file, slice).matches("(?s)[^\\t\\n]*\\x01.*");
     }
 
     private static boolean hasEvenTabs(List<String> lines) {

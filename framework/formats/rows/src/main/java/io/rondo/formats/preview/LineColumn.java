@@ -19,7 +19,8 @@ import java.util.stream.IntStream;
 final class LineColumn extends Sample {
     private static final String NAME = "line";
 
-    private static final int LINES_FOR_WIDTHS = 100;
+    private static final int LINES_FOR_WIDTHS = 200;
+    private static final int MAX_TITLES = 10;
 
     private final Preview.Request request;
 
@@ -57,14 +58,19 @@ final class LineColumn extends Sample {
 
     @Override
     Shape.Struct columns(boolean allFiles, Consumer<Note> notes) {
+        // Comments, or a title that an empty line ends, are not aligned.
+        int above = IntStream.range(0, head.size() - 1)
+                .filter(line -> head.get(line).startsWith("#") || (line < MAX_TITLES && head.get(line).isBlank()))
+                .reduce(0, (lines, line) -> line == lines || line < MAX_TITLES ? line + 1 : lines);
         List<String> widths = widths(head.stream()
+                .skip(above)
                 .filter(line -> !line.isBlank())
                 .map(line -> line.codePoints().toArray())
                 .toList());
         if (widths.size() > 1 && head.stream().anyMatch(line -> line.strip().contains("  "))) {
             notes.accept(
-                    Note.notice("The first lines are aligned. To read fields of fixed widths, use -D rondo.csv=widths="
-                            + String.join(",", widths) + "."));
+                    Note.notice("The first lines are aligned. To read fields of fixed widths, use -D rondo.csv="
+                            + (above == 0 ? "widths=%s" : "'skip=" + above + " widths=%s'").formatted(String.join(",", widths)) + "."));
         }
         return new Shape.Struct(List.of(new Shape.Member(NAME, new Shape.Scalar(String.class))));
     }

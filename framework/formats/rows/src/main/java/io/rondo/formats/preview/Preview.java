@@ -120,7 +120,7 @@ public record Preview(
         Optional<Decompression> compression = compressedWithin
                 ? Optional.empty()
                 : reading(first, opener, format.title(), file -> Compressions.of(file, first));
-        Sample sample = sample(format, first, request);
+        Sample sample = sample(format, first, opener, request);
         int seen = fill(sample, files, opener, format);
 
         List<Note> notes = new ArrayList<>();
@@ -168,8 +168,8 @@ public record Preview(
                         sample.examples));
     }
 
-    private static Sample sample(FileFormat format, FileSlice first, Request request) {
-        boolean textTable = !request.namesDialect() && request.format().isEmpty() && FileFormat.isTextOutput(first);
+    private static Sample sample(FileFormat format, FileSlice first, Opener opener, Request request) throws IOException {
+        boolean textTable = format == FileFormat.CSV && !request.namesDialect() && request.format().isEmpty() && reading(first, opener, "text", file -> FileFormat.isTextOutput(file, first));
         return switch (format) {
             case CSV -> new CsvColumns(request, (textTable ? FileFormat.TEXT_TABLE + " " : "") + request.csvOptions());
             case JSON -> new JsonColumns(request);

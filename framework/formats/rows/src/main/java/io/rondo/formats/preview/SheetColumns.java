@@ -1,4 +1,7 @@
 package io.rondo.formats.preview;
+import io.rondo.formats.sheet.SheetRow;
+import io.rondo.formats.sheet.Cell;
+import java.util.Optional;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
@@ -17,7 +20,12 @@ import java.util.stream.Collectors;
 
 /** The columns of a sheet: that which is asked for, or else the first visible one of the first workbook. */
 final class SheetColumns extends CsvColumns {
+    private static final int ROWS_FOR_HEADER = 20;
+
     private String sheet;
+
+    /** Another sheet with the same columns, if none was asked for. */
+    private Optional<String> twin = Optional.empty();
 
     /** Those of the first workbook; null until it is opened. */
     private List<String> sheets;
@@ -47,7 +55,25 @@ final class SheetColumns extends CsvColumns {
                     }
                 }
             }
-            return SheetPreview.of(workbook, reference(), setting, maxRows, request.lossless());
+            CsvPreview preview = SheetPreview.of(workbook, reference(), setting, maxRows, request.lossless());
+            for (String other : request.sheet().isEmpty() && !sheet.isEmpty() ? workbook.sheets() : List.<String>of()) {
+                if (twin.isEmpty() && !other.equals(sheet) && !workbook.isHidden(other) && hasHeader(workbook, other, preview.names())) {
+                    twin = Optional.of(other);
+                }
+            }
+            return preview;
+        }
+    }
+
+    private static boolean hasHeader(Workbook workbook, String sheet, List<String> names) throws IOException {
+        try (Workbook.Rows rows = workbook.rows(sheet, note -> {})) {
+            SheetRow row;
+            for (int i = 0; i < ROWS_FOR_HEADER && (row = rows.next()) != null; i++) {
+                if (row.cells().stream().map(Cell::text).toList().containsAll(names)) {
+                    return true;
+                }
+            }
+            return false;
         }
     }
 
@@ -63,11 +89,12 @@ final class SheetColumns extends CsvColumns {
                     .filter(name -> !name.equalsIgnoreCase(sheet))
                     .map(RecordSource::literal)
                     .collect(Collectors.joining(", "));
-            notes.accept(new Note(
-                    request.sheet().isEmpty() ? Note.Level.WARNING : Note.Level.NOTICE,
+            notes.accept(Note.notice(
                     "Only the sheet " + RecordSource.literal(sheet) + " is read. See another with --sheet: " + others
                             + "."));
         }
+        twin.ifPresent(other -> notes.accept(Note.refusal("The sheets " + RecordSource.literal(sheet) + " and " + RecordSource.literal(other)
+                + " have the same columns. Choose one, as with --sheet " + Connectors.shellWord(sheet) + ", or read all with --sheet '*'.")));
         if (tables.size() > 1) {
             notes.accept(Note.refusal("The sheet has the tables " + tables + ". Choose one, as with --sheet "
                     + Connectors.shellWord(reference()) + " for the first, or give a range such as B7:H200."));

@@ -5,7 +5,7 @@ import io.rondo.formats.row.ScalarType;
 import java.math.BigDecimal;
 import java.math.MathContext;
 
-/** @param value a String, Boolean, Long, BigDecimal, LocalDate, LocalTime, LocalDateTime or Duration */
+/** @param value a String, Boolean, Long, BigDecimal, LocalDate, LocalTime, LocalDateTime, Duration or {@link Uncomputed} */
 public record Cell(Object value) {
     public static final Cell EMPTY = new Cell("");
 
@@ -17,6 +17,9 @@ public record Cell(Object value) {
 
     /** A number with more zeros or places has an exponent in its text. */
     private static final int MAX_PLAIN_SCALE = 20;
+
+    /** A formula without a stored result. */
+    public record Uncomputed(String formula) {}
 
     boolean isBlank() {
         return trimmed().equals(EMPTY);
@@ -52,7 +55,7 @@ public record Cell(Object value) {
                     ? number.toPlainString()
                     : Double.toString(number.doubleValue());
         }
-        return ScalarType.format(value);
+        return value instanceof Uncomputed cell ? "=" + cell.formula() : ScalarType.format(value);
     }
 
     /** A number without noise keeps all its digits, since other programs store more than Excel shows. */

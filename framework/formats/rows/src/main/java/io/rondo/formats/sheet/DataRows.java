@@ -29,6 +29,7 @@ final class DataRows implements Workbook.Rows {
     private Boolean onlyRemarksBelow;
 
     private Optional<Integer> firstRepeat = Optional.empty();
+    private int passed;
     private boolean hasAppended;
     private boolean hasLeftOut;
 
@@ -51,7 +52,9 @@ final class DataRows implements Workbook.Rows {
                 firstRepeat = firstRepeat.or(() -> Optional.of(own.number()));
             } else if (!own.isBlank() && (declared == null || belongsTo(declared, own))) {
                 previous = own;
-                return row;
+                if (passed++ >= options.subheaderRows()) {
+                    return row;
+                }
             }
         }
         return null;
@@ -71,12 +74,13 @@ final class DataRows implements Workbook.Rows {
         if (belongs && !hasAppended) {
             notes.accept(Note.notice(below + " are read as its rows. To read the table alone, give "
                     + Area.quoted(declared.name()) + " as the sheet"));
-        } else if (!belongs && !hasLeftOut) {
-            notes.accept(Note.warning(below + " are left out. If they are rows, give "
-                    + table.area().referenceTo(declared.range().toLastRow()) + " as the sheet"));
+        } else if (!belongs && !hasLeftOut && tableAt(row, declared.range()).isEmpty()) {
+            hasLeftOut = true;
+            notes.accept(Note.refusal(below + " may be remarks or rows. To read the table alone, give "
+                    + Area.quoted(declared.name()) + " as the sheet. If they are rows, give "
+                    + table.area().referenceTo(declared.range().toLastRow())));
         }
         hasAppended |= belongs;
-        hasLeftOut |= !belongs;
         return belongs;
     }
 

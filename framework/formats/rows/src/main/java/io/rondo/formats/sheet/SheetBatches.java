@@ -1,4 +1,8 @@
 package io.rondo.formats.sheet;
+import io.rondo.formats.row.NumberStyle;
+import io.rondo.formats.csv.Totals;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.csv.GridHeader;
@@ -36,6 +40,10 @@ final class SheetBatches implements SliceBatches {
     private final Consumer<Note> notes;
     private final Column[] columns;
     private final List<SheetRow> batch = new ArrayList<>();
+
+
+    /** The last rows so far of the current table. */
+    private final Deque<SheetRow> end = new ArrayDeque<>();
 
     private BadRows badRows;
     private boolean toldOfComma;
@@ -93,7 +101,10 @@ final class SheetBatches implements SliceBatches {
         for (int row = 0; row < batch.size(); row++) {
             int cells = batch.get(row).cells().size();
             int stray = known.isPresent() ? firstValueOutside(known.get(), batch.get(row)) : -1;
-            if (stray >= 0) {
+            Optional<String> uncomputed = tables.get(current).uncomputedIn(batch.get(row), IntStream.range(0, types.size()).mapToObj(header()::position));
+            if (uncomputed.isPresent()) {
+                badRows.add(row, BadValue.ambiguous(uncomputed.get()));
+            } else if (stray >= 0) {
                 badRows.add(row, strayCell(batch.get(row).number(), stray));
             } else if (cells <= width || header().hasNames() || options.allowsLongRows()) {
                 listed[count++] = row;
@@ -144,12 +155,34 @@ final class SheetBatches implements SliceBatches {
         List<SheetRow> next = new ArrayList<>();
         for (SheetRow row; next.size() < Column.BATCH_ROWS && (row = rows.next()) != null; ) {
             next.add(row);
+            end.add(row);
+            if (end.size() > Totals.LAST_ROWS) {
+                end.remove();
+            }
         }
         if (next.size() < Column.BATCH_ROWS) {
             rows.close();
             rows = null;
+            if (Sampled.class.isAssignableFrom(type.javaClass())) {
+                refuseTotals();
+            }
+            end.clear();
         }
         return next;
+    }
+
+    private void refuseTotals() throws IOException {
+        Optional<Totals> totals = Totals.among(end.stream().map(SheetRow::texts).toList(), options.given(), NumberStyle.POINT);
+        if (totals.isPresent()) {
+            try (var all = new DataRows(tables.get(current), options, note -> {})) {
+                for (SheetRow row; (row = all.next()) != null; ) {
+                    if (!totals.get().add(row.texts(), row.number())) {
+                        return;
+                    }
+                }
+            }
+            totals.get().problem(options.given()).map(Note::refusal).ifPresent(notes);
+        }
     }
 
     @Override

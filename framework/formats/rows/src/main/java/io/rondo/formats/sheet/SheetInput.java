@@ -1,4 +1,5 @@
 package io.rondo.formats.sheet;
+import io.rondo.formats.row.BadValue;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
@@ -53,7 +54,12 @@ public final class SheetInput<R> extends RowInput<R> implements Configurable<Lon
 
     @Override
     protected SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
-        Consumer<Note> notes = note -> note.in(slice.uri()).tell();
+        Consumer<Note> notes = note -> {
+            if (note.level() == Note.Level.REFUSAL) {
+                throw new BadValue(note.text());
+            }
+            note.in(slice.uri()).tell();
+        };
         Workbook workbook = library.open(file);
         try {
             return new SheetBatches(

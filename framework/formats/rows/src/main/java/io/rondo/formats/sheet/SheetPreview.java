@@ -20,6 +20,9 @@ public final class SheetPreview {
     /** The sample ends at this number of cells and characters. */
     private static final int MAX_SIZE = 4 << 20;
 
+    /** More rows of several cells above a declared table are a table of their own. */
+    private static final int MAX_WIDE_TITLES = 2;
+
     private final List<Note> notes = new ArrayList<>();
     private final List<SheetRow> rows = new ArrayList<>();
     private final GridOptions options;
@@ -40,7 +43,7 @@ public final class SheetPreview {
         var preview = new SheetPreview(new GridOptions(CsvOptions.DEFAULT).withSetting(setting), lossless);
         if (workbook.hasDataModel()) {
             preview.notes.add(
-                    Note.warning("the data model of Power Pivot is not read. To get its rows, load them into a sheet"));
+                    Note.notice("the data model of Power Pivot is not read. To get its rows, load them into a sheet"));
         }
         List<Area> areas = Area.named(workbook, reference);
         if (areas.isEmpty()) {
@@ -74,8 +77,7 @@ public final class SheetPreview {
         GridOptions placed = range.equals(CellRange.ALL) || options.givesFirstRow()
                 ? options
                 : new GridOptions(options.given().withSkippedLines(range.firstRow() - 1));
-        List<SheetRow> first = AreaRows.head(area, placed);
-        var head = AreaRows.textsByNumber(first);
+        var head = AreaRows.textsByNumber(AreaRows.head(area, placed));
         // The cells beside a table must not change its names.
         declared.ifPresent(table -> head.computeIfPresent(
                 range.firstRow(),
@@ -84,7 +86,7 @@ public final class SheetPreview {
                         .toList()));
         boolean known = hasHeader || declared.isPresent() || area.beginsWithHeader();
         return new SheetTable(
-                area, GridHeader.guess(head, placed, known, new SheetEvidence(area, first), notes::add), declared);
+                area, GridHeader.guess(head, placed, known, notes::add), declared);
     }
 
     /** Returns whether the table has no further rows. */
@@ -101,7 +103,7 @@ public final class SheetPreview {
             }
             data.firstRepeat()
                     .ifPresent(line ->
-                            notes.add(Note.warning("repeats of the header, such as line " + line + ", are left out")));
+                            notes.add(Note.notice("repeats of the header, such as line " + line + ", are left out")));
             return row == null;
         }
     }
@@ -113,24 +115,25 @@ public final class SheetPreview {
                 .filter(declared ->
                         area.tables().contains(declared) || area.range().equals(declared.withoutTotals()))
                 .filter(declared -> declared.totalsRows() > 0)
-                .forEach(declared -> notes.add(Note.warning("the totals of the table " + declared + " are left out")));
+                .forEach(declared -> notes.add(Note.notice("the totals of the table " + declared + " are left out")));
         if (table.declared().isEmpty()) {
             return;
         }
         Table declared = table.declared().get();
         CellRange range = declared.range();
         List<SheetRow> head = AreaRows.head(area, options);
-        var evidence = new SheetEvidence(area, head);
+        List<SheetRow> above = head.stream().filter(row -> row.number() < range.firstRow()).toList();
+        String allCells = "To read all cells as rows, use -D rondo.csv='skip=0 header=false'";
         boolean anyBeside = Stream.concat(head.stream(), rows.stream())
                 .anyMatch(row ->
                         row.number() >= range.firstRow() && !row.without(range).isBlank());
-        if (anyBeside || evidence.hasRowsAbove(range.firstRow(), false)) {
+        if (anyBeside || above.stream().filter(row -> row.filled().count() > 1).count() > MAX_WIDE_TITLES || !above.stream().flatMap(SheetRow::filled).allMatch(Cell::isText)) {
             notes.add(Note.refusal(
                     "the table " + declared + " has values above or beside it. To read the table alone, give --sheet "
-                            + Connectors.shellWord(declared.name()) + ". " + evidence.wayToEarlierLines()));
-        } else if (head.stream().anyMatch(row -> row.number() < range.firstRow())) {
-            notes.add(Note.warning("the lines above the table " + declared + " are left out as a title. "
-                    + evidence.wayToEarlierLines()));
+                            + Connectors.shellWord(declared.name()) + ". " + allCells));
+        } else if (!above.isEmpty()) {
+            notes.add(Note.notice("the lines above the table " + declared + " are left out as a title. "
+                    + allCells));
         }
     }
 
@@ -149,6 +152,11 @@ public final class SheetPreview {
                 .ifPresent(column -> notes.add(Note.notice("columns with a repeated name or none are numbered, as "
                         + Area.quoted(names.get(column)) + " is")));
 
+        rows.stream()
+                .flatMap(row -> table.uncomputedIn(row, columns.stream()).stream())
+                .findFirst()
+                .ifPresent(problem -> notes.add(Note.refusal(problem)));
+        CsvPreview.noteOtherRows(rows.stream().map(SheetRow::texts).toList(), row -> rows.get(row).number(), header.hasNames(), complete, options.given(), NumberStyle.POINT, notes::add);
         CsvOptions needed = options.given();
         if (!header.hasNames()) {
             boolean hasTitle = header.rowsAbove() >= table.area().range().firstRow();

@@ -1,4 +1,5 @@
 package io.rondo.formats.sheet;
+import java.util.stream.Stream;
 
 import io.rondo.formats.csv.GridHeader;
 import io.rondo.formats.csv.GridOptions;
@@ -87,6 +88,14 @@ record SheetTable(Area area, GridHeader header, Optional<Table> declared) {
                         .allMatch(column -> column < 0 || table.range().hasColumn(column)))
                 .findFirst();
         return new SheetTable(area, header, declared);
+    }
+
+    /** A clause on the first of some cells whose formula has no result. */
+    Optional<String> uncomputedIn(SheetRow row, Stream<Integer> columns) {
+        return columns.filter(column -> column >= 0 && row.cell(column).value() instanceof Cell.Uncomputed)
+                .findFirst()
+                .map(column -> "the formula in " + CellRange.address(row.number(), area.range().firstColumn() + column)
+                        + " has no stored result. Open and save the workbook to compute it, or give a range without that cell as the sheet");
     }
 
     private static boolean hasColumns(Table table, RowType<?> type) {

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 
 /** An open workbook. For one thread. */
 public interface Workbook extends Closeable {
@@ -62,8 +61,6 @@ public interface Workbook extends Closeable {
 
     List<Table> tables(String sheet) throws IOException;
 
-    /** For each column of a row, a text that is the same for cells with the same font and fill. */
-    IntFunction<String> looks(String sheet, int row) throws IOException;
 
     /** Whether the workbook has a model of Power Pivot, whose rows are in no sheet. */
     boolean hasDataModel();

@@ -1,0 +1,73 @@
+package io.rondo.formats.csv;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Finds rows of units or questions below a header: they have words wherever the other rows have numbers or dates. */
+final class Subheader {
+    static final int MAX_ROWS = 4;
+    private static final int COMPARED_ROWS = 200;
+    private static final Pattern MISSING =
+            Pattern.compile("(?i)\\s*(|[?.*]+|--?|[(<\\[#]?(NA|N/A|n\\.a\\.|NULL|None|NaN|\\\\N)[)>\\]]?)\\s*");
+
+    /** A number or a time, also with a symbol, as in $5 and <0.1. */
+    private static final Pattern VALUE = Pattern.compile("(?s)(?=.*\\d)[\\P{L}eETZ]*");
+
+    /** A unit in brackets, a question, or a ruler. */
+    private static final Pattern LABEL = Pattern.compile("(?s)\\s*(\\(.*\\)|\\[.*]|.*[?\uFF1F]|-{3,})\\s*");
+
+    private Subheader() {}
+
+    static boolean isMissing(String text) {
+        return MISSING.matcher(text).matches();
+    }
+
+    /** How many of the rows below a header are no data. */
+    static int rowsOf(List<List<String>> rows) {
+        for (int count = Math.min(MAX_ROWS, rows.size() - 2); count > 0; count--) {
+            if (describes(rows.subList(0, count), rows.subList(count, Math.min(COMPARED_ROWS, rows.size())))) {
+                return count;
+            }
+        }
+        return 0;
+    }
+
+    /** One word may stand for a missing value. Two different ones do not, nor does one in a row without its first cell. */
+    private static boolean describes(List<List<String>> top, List<List<String>> data) {
+        boolean certain = false;
+        for (List<String> row : top) {
+            Set<String> words = new HashSet<>();
+            for (int column = 0; column < row.size(); column++) {
+                String text = row.get(column);
+                if (!isMissing(text) && holdsValues(data, column)) {
+                    if (VALUE.matcher(text).matches() || cells(data, column).contains(text)) {
+                        return false;
+                    }
+                    words.add(text);
+                }
+            }
+            if (words.isEmpty()) {
+                return false;
+            }
+            certain |= words.size() > 1
+                    || words.stream().anyMatch(LABEL.asMatchPredicate())
+                    || (row.get(0).isBlank() && cells(data, 0).size() == data.size());
+        }
+        return certain;
+    }
+
+    private static boolean holdsValues(List<List<String>> data, int column) {
+        List<String> cells = cells(data, column);
+        return cells.size() > 1
+                && 5 * cells.stream().filter(VALUE.asMatchPredicate()).count() >= 4L * cells.size();
+    }
+
+    private static List<String> cells(List<List<String>> data, int column) {
+        return data.stream()
+                .filter(row -> column < row.size() && !isMissing(row.get(column)))
+                .map(row -> row.get(column))
+                .toList();
+    }
+}
