@@ -15,7 +15,6 @@ final class CellValues {
     /** By style. */
     private final List<NumberFormat> formats = new ArrayList<>();
 
-
     private final boolean from1904;
 
     /** The archive may lack either part. */
@@ -57,7 +56,6 @@ final class CellValues {
         }
         ids.forEach(id -> formats.add(byId.computeIfAbsent(id, NumberFormat::builtIn)));
     }
-
 
     /** For a cell that has a value. */
     Object of(StoredCell cell) {

@@ -114,7 +114,6 @@ final class ExcelWorkbook implements Workbook {
         return new SheetReader(archive.open(sheets.get(sheet).part()), this, values, notes);
     }
 
-
     boolean recalculates() {
         return recalculates;
     }

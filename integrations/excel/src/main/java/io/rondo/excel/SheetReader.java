@@ -47,7 +47,6 @@ final class SheetReader implements Workbook.Rows {
         return null;
     }
 
-
     private boolean nextRow() {
         if (!xml.next("row", XmlPart.ROOT + 1)) {
             return false;

@@ -154,7 +154,9 @@ class ExcelTest {
         assertCell("#DIV/0!", "", "<c t='e'><f>A2/0</f><v>#DIV/0!</v></c>");
         assertTrue(show(directory.resolve("book"), "").notes().toString().contains("#DIV/0! in B2"));
         for (String result : List.of("", "<v/>", "<v>0</v>")) {
-            String message = assertThrows(UnreadableInput.class, () -> assertCell("", uncomputed, "<c><f>A2+1</f>" + result + "</c>")).getMessage();
+            String message = assertThrows(
+                            UnreadableInput.class, () -> assertCell("", uncomputed, "<c><f>A2+1</f>" + result + "</c>"))
+                    .getMessage();
             assertTrue(message.contains("B2 has no stored result"), message);
         }
         assertTrue(show(directory.resolve("book"), "").notes().toString().contains("B2 has no stored result"));
@@ -551,11 +553,13 @@ class ExcelTest {
     }
 
     @Test
-    void aCopyAsksWhichOfTwoSheetsWithTheSameColumns() throws Exception {
+    void aCopyAsksWhichOfTwoSheetsHasTheRows() throws Exception {
         Path file = workbook("", "name='North'", towns("Kiel"), "name='South'", towns("Graz"));
         assertAsks(file, "--sheet '*'");
         assertEquals(2, copied(file, "*", "").size());
         assertEquals(1, copied(file, "North", "").size());
+        assertAsks(
+                workbook("", "name='Cover'", row(1, text("Ask Tom")), "name='South'", towns("Graz")), "--sheet South");
     }
 
     @Test

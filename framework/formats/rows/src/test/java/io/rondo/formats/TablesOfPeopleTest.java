@@ -46,13 +46,20 @@ class TablesOfPeopleTest {
     }
 
     private static List<String> read(Path file, String options) throws Exception {
-        var table = FileTable.describe(file.toString(), Optional.empty(), OptionalInt.of(SAMPLE), "", Map.of("rondo.csv", options), note -> {});
+        var table = FileTable.describe(
+                file.toString(),
+                Optional.empty(),
+                OptionalInt.of(SAMPLE),
+                "",
+                Map.of("rondo.csv", options),
+                note -> {});
         var format = Rows.input("in", table).format();
         long size = Files.size(file);
         long step = format.splittable() && !file.toString().endsWith(".gz") ? SLICE : size;
         List<String> rows = new ArrayList<>();
         for (long start = 0; start < size; start += step) {
-            var slice = new FileSlice(file.toUri().toString(), "", start, Math.min(step, size - start), size, List.of());
+            var slice =
+                    new FileSlice(file.toUri().toString(), "", start, Math.min(step, size - start), size, List.of());
             try (var reader = format.open(new LocalStorage().open(slice), slice)) {
                 while (reader.next()) {
                     rows.add(reader.value().toString());
@@ -69,14 +76,15 @@ class TablesOfPeopleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "id,n/1,10/2,20/3,5/Total,35/",
-        "shop,day,n/a,Mo,10/b,Tu,20/c,We,30/Summe,,60/",
-        "shop,n/a,12.5/b,20.25/c,3/All,35.75",
-        "shop,price,n/a,2.5,14/b,7,3/c,1,8/,,25/",
-        "shop;share/a;33,33/b;33,33/c;33,33/;99,98/ /",
-        "shop,day,n/a,Mo,$12.50/b,Tu,-$2.00/c,We,\"$1,000.00\"/All,,\"$1,010.50\"/"
-    })
+    @ValueSource(
+            strings = {
+                "id,n/1,10/2,20/3,5/Total,35/",
+                "shop,day,n/a,Mo,10/b,Tu,20/c,We,30/Summe,,60/",
+                "shop,n/a,12.5/b,20.25/c,3/All,35.75",
+                "shop,price,n/a,2.5,14/b,7,3/c,1,8/,,25/",
+                "shop;share/a;33,33/b;33,33/c;33,33/;99,98/ /",
+                "shop,day,n/a,Mo,$12.50/b,Tu,-$2.00/c,We,\"$1,000.00\"/All,,\"$1,010.50\"/"
+            })
     void totalsAreRefused(String text) throws Exception {
         Path file = file("a.csv", text);
         assertRefused(file, "line 5 holds the totals", "footer=1", "keep-totals");
@@ -87,7 +95,9 @@ class TablesOfPeopleTest {
     @ParameterizedTest
     @ValueSource(strings = {"a.csv", "a.csv.gz"})
     void totalsAreFoundAfterTheSample(String name) throws Exception {
-        String rows = IntStream.rangeClosed(1, 5000).mapToObj(id -> id + ",north," + (id % 10 == 0 ? "-1" : "2.5") + "/").collect(Collectors.joining("", "id,shop,n/", ""));
+        String rows = IntStream.rangeClosed(1, 5000)
+                .mapToObj(id -> id + ",north," + (id % 10 == 0 ? "-1" : "2.5") + "/")
+                .collect(Collectors.joining("", "id,shop,n/", ""));
         assertEquals(5000, read(file(name, rows), "").size());
         assertEquals(5001, read(file(name, rows + ",north,10000/"), "").size());
         assertRefused(file(name, rows + "Total,,10750/"), "line 5002 holds the totals");
@@ -100,27 +110,35 @@ class TablesOfPeopleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "n/1/2/3/",
-        "id,a,b/1,x,y/2,x,y/3,,/",
-        "id,n,m,note/1,10,1.5,x/2,20,3.0,y/3,30,4.5,/",
-        "id,n/1,5/2,7/3,unknown/",
-        "name,n/a,4/b,5/c,9/",
-        "name,age/Ann,unknown/Bo,3/Cy,7/",
-        "name,age,size/Ann,NA,-/Bo,3,5/Cy,7,9/",
-        "name,lead,zinc/a,<0.1,<0.2/b,3,5/c,7,9/"
-    })
+    @ValueSource(
+            strings = {
+                "n/1/2/3/",
+                "id,a,b/1,x,y/2,x,y/3,,/",
+                "id,n,m,note/1,10,1.5,x/2,20,3.0,y/3,30,4.5,/",
+                "id,n/1,5/2,7/3,unknown/",
+                "name,n/a,4/b,5/c,9/",
+                "name,age/Ann,unknown/Bo,3/Cy,7/",
+                "name,age,size/Ann,NA,-/Bo,3,5/Cy,7,9/",
+                "name,lead,zinc/a,<0.1,<0.2/b,3,5/c,7,9/"
+            })
     void ordinaryRowsAreData(String text) throws Exception {
         assertEquals(3, read(file("a.csv", text), "").size());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"day,s,m", ",kg,kg", "Which?,How old?,How old?"})
+    @ValueSource(strings = {"day,s,m", ",kg,kg", "-,-,$", "Which?,How old?,How old?"})
     void unitsAndQuestionsAreRefused(String second) throws Exception {
         Path file = file("a.csv", "name,a,b/" + second + "/x,1,2/y,3,5/");
         assertRefused(file, "line 2 has words", "subheader=1", "subheader=0");
         assertEquals(List.of("Row[name=x, a=1, b=2]", "Row[name=y, a=3, b=5]"), read(file, "subheader=1"));
         assertEquals(3, read(file, "subheader=0").size());
+    }
+
+    @Test
+    void aHeaderOfSeveralRowsIsRefused() throws Exception {
+        assertRefused(file("a.csv", "town,men,,women,,/,min,max,min,max,all/Oslo,1,2,3,4,5/Rome,6,7,8,9,1/"), "skip=1");
+        assertRefused(
+                file("a.csv", "a,b,c,d,e,f/all,young,adult,old,older,85+/1,2,3,4,5,6/7,8,9,1,2,3/"), "subheader=1");
     }
 
     @Test
@@ -139,25 +157,29 @@ class TablesOfPeopleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "town year n/Köln 2020 7/\"New York\" 2021 12/",
-        "Towns, as of 2024//  town        year   n \r/  Köln        2020   7 \r/  \"New York\"  2021  12 \r/",
-        "# towns/#/town year n/Köln  2020 7/# page 2/\"New York\" 2021 12"
-    })
+    @ValueSource(
+            strings = {
+                "town year n/Köln 2020 7/\"New York\" 2021 12/",
+                "Towns, as of 2024//  town        year   n \r/  Köln        2020   7 \r/  \"New York\"  2021  12 \r/",
+                "# towns/#/town year n/Köln  2020 7/# page 2/\"New York\" 2021 12"
+            })
     void fieldsBetweenSpacesAreRead(String text) throws Exception {
         for (String name : List.of("a.csv", "a.txt")) {
-            assertEquals(List.of("Row[town=Köln, year=2020, n=7]", "Row[town=New York, year=2021, n=12]"), read(file(name, text), ""));
+            assertEquals(
+                    List.of("Row[town=Köln, year=2020, n=7]", "Row[town=New York, year=2021, n=12]"),
+                    read(file(name, text), ""));
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "Full name/Ann Berg/Bo Chen/Cy Dorn/",
-        "address/1 Elm Road/2 Oak Lane/3 Ash Way/",
-        "Net weight/12 kg/13 kg/9 kg/",
-        "amount/1 500/2 300/4 100/",
-        "Sent at/2024-03-05 14:30/2024-03-06 15:30/2024-03-07 16:30/"
-    })
+    @ValueSource(
+            strings = {
+                "Full name/Ann Berg/Bo Chen/Cy Dorn/",
+                "address/1 Elm Road/2 Oak Lane/3 Ash Way/",
+                "Net weight/12 kg/13 kg/9 kg/",
+                "amount/1 500/2 300/4 100/",
+                "Sent at/2024-03-05 14:30/2024-03-06 15:30/2024-03-07 16:30/"
+            })
     void oneColumnWithSpacesStaysOne(String text) throws Exception {
         List<String> rows = read(file("a.csv", text), "");
         assertEquals(3, rows.size());
@@ -166,7 +188,8 @@ class TablesOfPeopleTest {
 
     @Test
     void quotesAsTextAreNotAdvisedForAFileThatNeedsItsQuotes() throws Exception {
-        String message = assertRefused(file("a.csv", "id,name/1,\"Berg, Ann\"/2,\"a \"big\" one\"/"), "line 3", "doubled");
+        String message =
+                assertRefused(file("a.csv", "id,name/1,\"Berg, Ann\"/2,\"a \"big\" one\"/"), "line 3", "doubled");
         assertFalse(message.contains("quote=none"), message);
     }
 }

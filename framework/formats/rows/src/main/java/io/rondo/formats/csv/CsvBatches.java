@@ -1,19 +1,19 @@
 package io.rondo.formats.csv;
-import io.rondo.plan.compress.UnreadableInput;
-import io.rondo.formats.file.Note;
-import io.rondo.formats.shape.Sampled;
-import java.util.ArrayList;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.file.BadRow;
 import io.rondo.formats.file.BadRows;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.shape.Sampled;
+import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -161,7 +161,8 @@ final class CsvBatches implements SliceBatches {
         if (totals.isPresent() && addFile(totals.get())) {
             Optional<String> problem = totals.get().problem(dialect.options());
             if (problem.isPresent()) {
-                throw new UnreadableInput(Note.refusal(problem.get()).in(slice.uri()).text());
+                throw new UnreadableInput(
+                        Note.refusal(problem.get()).in(slice.uri()).text());
             }
         }
     }
@@ -170,7 +171,14 @@ final class CsvBatches implements SliceBatches {
         if (slice.start() == 0 && batches == 1 && text.exhausted()) {
             return addBatch(totals, scanned);
         }
-        var whole = new FileSlice(slice.uri(), slice.identity(), 0, slice.fileLength(), slice.fileLength(), slice.hosts(), slice.compression());
+        var whole = new FileSlice(
+                slice.uri(),
+                slice.identity(),
+                0,
+                slice.fileLength(),
+                slice.fileLength(),
+                slice.hosts(),
+                slice.compression());
         try (var all = new CsvBatches(file, whole, type, dialect.options())) {
             boolean open = true;
             for (int rows; open && (rows = all.scanner.next()) > 0; ) {
@@ -182,7 +190,9 @@ final class CsvBatches implements SliceBatches {
 
     private boolean addBatch(Totals totals, int rows) {
         return IntStream.range(0, rows)
-                .filter(row -> check.isEmpty(row) ? !WithoutFooter.isBlank(dialect.syntax().delimiter()) : !check.isSkipped(row))
+                .filter(row -> check.isEmpty(row)
+                        ? !WithoutFooter.isBlank(dialect.syntax().delimiter())
+                        : !check.isSkipped(row))
                 .allMatch(row -> totals.add(cells(row), scanner.line(row)));
     }
 

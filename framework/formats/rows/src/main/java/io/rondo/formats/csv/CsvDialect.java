@@ -55,7 +55,9 @@ record CsvDialect(
 
     /** Whether the file, and a line of it with wrong quotes, might be read with quotes as text. */
     boolean mayHaveNoQuotes(String line) {
-        return !has(Habit.QUOTES) && line.chars().filter(each -> each == syntax.delimiter()).count() < Math.max(usualWidth, header.width());
+        return !has(Habit.QUOTES)
+                && line.chars().filter(each -> each == syntax.delimiter()).count()
+                        < Math.max(usualWidth, header.width());
     }
 
     boolean hasDecimalMark() {

@@ -14,7 +14,8 @@ public record CsvEncoding(CsvOptions options) implements RowEncoding {
     /** Throws {@link IllegalPlan} for options that only inputs can have. */
     public static CsvEncoding ofOutput(CsvOptions options) {
         if (options.gives(CsvOption.WIDTHS) || options.isOn(CsvOption.SPACES)) {
-            throw new IllegalPlan("Fields of fixed widths or between runs of spaces can be read, but not written. Give the output a delimiter.");
+            throw new IllegalPlan(
+                    "Fields of fixed widths or between runs of spaces can be read, but not written. Give the output a delimiter.");
         } else if (options.gives(CsvOption.LONG_DELIMITER)
                 && CsvSyntax.of(options).quote() == CsvSyntax.NONE) {
             throw new IllegalPlan(

@@ -229,14 +229,18 @@ public record CsvOptions(
 
     /** Whether the text passes through a {@link RewrittenText}, which must see it from its start. */
     boolean rewritesText() {
-        return footerLines() > 0 || gives(CsvOption.WIDTHS) || gives(CsvOption.LONG_DELIMITER) || isOn(CsvOption.SPACES);
+        return footerLines() > 0
+                || gives(CsvOption.WIDTHS)
+                || gives(CsvOption.LONG_DELIMITER)
+                || isOn(CsvOption.SPACES);
     }
 
     /** What stands between two fields in a file. */
     String delimiterText() {
         return gives(CsvOption.WIDTHS)
                 ? ""
-                : others.getOrDefault(CsvOption.LONG_DELIMITER.word(), isOn(CsvOption.SPACES) ? " " : String.valueOf(delimiter));
+                : others.getOrDefault(
+                        CsvOption.LONG_DELIMITER.word(), isOn(CsvOption.SPACES) ? " " : String.valueOf(delimiter));
     }
 
     List<String> nullTexts() {

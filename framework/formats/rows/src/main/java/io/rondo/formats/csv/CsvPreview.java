@@ -1,8 +1,4 @@
 package io.rondo.formats.csv;
-import java.util.Comparator;
-import java.util.stream.IntStream;
-import java.util.function.IntToLongFunction;
-import java.util.function.Consumer;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
@@ -12,8 +8,12 @@ import io.rondo.formats.row.NumberStyle;
 import io.rondo.plan.format.RecordLimit;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 
 /**
  * The dialect, the columns and the first rows of a CSV file or a sheet, for someone who has no record for it yet.
@@ -68,9 +68,8 @@ public record CsvPreview(
         try (var source = new CsvSource(file, whole)) {
             var head = new CsvHead(source.head(given), source.charset());
             List<Note> notes = new ArrayList<>(earlier);
-            CsvTable guessed = TableGuess.of(
-                    head, given, DialectSearch.begin(head, given), hasHeader, notes::add);
-CsvTable table = guessed.withoutSubheader(head, given);
+            CsvTable guessed = TableGuess.of(head, given, DialectSearch.begin(head, given), hasHeader, notes::add);
+            CsvTable table = guessed.withoutSubheader(head, given);
             CsvDialect dialect = DialectSearch.complete(head, given, table);
             int bytes = Math.max(
                     CsvHead.SURVEY_BYTES,
@@ -88,7 +87,14 @@ CsvTable table = guessed.withoutSubheader(head, given);
             sorted.explain(notes::add);
             List<Row> good = complete ? withEmptyLastRows(head, dialect.syntax(), sorted.good()) : sorted.good();
             long[] lines = head.linesOf(good);
-            noteOtherRows(good.stream().map(Row::values).toList(), row -> lines[row], table.names() != null, complete, given, dialect.numbers(), notes::add);
+            noteOtherRows(
+                    good.stream().map(Row::values).toList(),
+                    row -> lines[row],
+                    table.names() != null,
+                    complete,
+                    given,
+                    dialect.numbers(),
+                    notes::add);
             int width = sorted.width();
             CsvOptions needed = table.names() == null ? given.withoutHeader() : given;
             if (table.names() == null && hasTitle(head, guessed, given)) {
@@ -130,17 +136,28 @@ CsvTable table = guessed.withoutSubheader(head, given);
      * @param lines gives the line of a row
      * @param complete whether the table has no further rows
      */
-    public static void noteOtherRows(List<List<String>> rows, IntToLongFunction lines, boolean header, boolean complete, CsvOptions options, NumberStyle numbers, Consumer<Note> notes) {
+    public static void noteOtherRows(
+            List<List<String>> rows,
+            IntToLongFunction lines,
+            boolean header,
+            boolean complete,
+            CsvOptions options,
+            NumberStyle numbers,
+            Consumer<Note> notes) {
         int top = header && !options.gives(CsvOption.SUBHEADER) ? Subheader.rowsOf(rows) : 0;
         if (top > 0) {
             long last = lines.applyAsLong(top - 1);
-            notes.accept(Note.refusal((top == 1 ? "line " + last + " has" : "lines " + lines.applyAsLong(0) + " to " + last + " have")
-                    + " words where the other rows have numbers or dates, as units or questions below a header do."
-                    + " To leave that out, use -D rondo.csv=subheader=" + top + " if each file begins so. If line " + last
-                    + " is the header, use -D rondo.csv=skip=" + (last - 1) + ". If it is a row, use -D rondo.csv=subheader=0"));
+            notes.accept(Note.refusal(
+                    (top == 1 ? "line " + last + " has" : "lines " + lines.applyAsLong(0) + " to " + last + " have")
+                            + " words where the other rows have numbers or dates, as units or questions below a header do."
+                            + " To leave that out, use -D rondo.csv=subheader=" + top
+                            + " if each file begins so. If line " + last
+                            + " is the header, use -D rondo.csv=skip=" + (last - 1)
+                            + ". If it is a row, use -D rondo.csv=subheader=0"));
         } else if (complete) {
             Totals.among(rows.subList(Math.max(0, rows.size() - 2 * Totals.LAST_ROWS), rows.size()), options, numbers)
-                    .filter(totals -> IntStream.range(0, rows.size()).allMatch(row -> totals.add(rows.get(row), lines.applyAsLong(row))))
+                    .filter(totals -> IntStream.range(0, rows.size())
+                            .allMatch(row -> totals.add(rows.get(row), lines.applyAsLong(row))))
                     .flatMap(totals -> totals.problem(options))
                     .map(Note::refusal)
                     .ifPresent(notes);
@@ -168,7 +185,9 @@ CsvTable table = guessed.withoutSubheader(head, given);
     /** Comments need not be counted, and another file may have more of them. */
     private static boolean hasTitle(CsvHead head, CsvTable table, CsvOptions given) throws IOException {
         int above = table.firstRow() - head.start();
-        return above > 0 && !(given.gives(CsvOption.COMMENT) && head.rows(table.syntax(), head.start(), 1, above).isEmpty());
+        return above > 0
+                && !(given.gives(CsvOption.COMMENT)
+                        && head.rows(table.syntax(), head.start(), 1, above).isEmpty());
     }
 
     /** Whether one of the blank rows that are not shown is one that a job might read as nulls. */
@@ -210,9 +229,11 @@ CsvTable table = guessed.withoutSubheader(head, given);
         words.add(
                 options.gives(CsvOption.WIDTHS)
                         ? "fixed widths"
-                        : options.isOn(CsvOption.SPACES) ? "spaces" : options.gives(CsvOption.LONG_DELIMITER)
-                                ? "'" + options.delimiterText() + "'"
-                                : table.header().width() == 1 ? "one column" : syntax.delimiters());
+                        : options.isOn(CsvOption.SPACES)
+                                ? "spaces"
+                                : options.gives(CsvOption.LONG_DELIMITER)
+                                        ? "'" + options.delimiterText() + "'"
+                                        : table.header().width() == 1 ? "one column" : syntax.delimiters());
         words.add(head.charsetName());
         words.add(
                 table.names() == null

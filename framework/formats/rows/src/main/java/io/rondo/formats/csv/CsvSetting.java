@@ -63,7 +63,9 @@ final class CsvSetting {
         CsvOptions all = program;
         for (Map.Entry<CsvOption, String> each : values.entrySet()) { // the delimiter is the first
             each.getKey().check(each.getValue(), '\0');
-            boolean cutsFields = each.getKey() == CsvOption.LONG_DELIMITER || each.getKey() == CsvOption.WIDTHS || each.getKey() == CsvOption.SPACES;
+            boolean cutsFields = each.getKey() == CsvOption.LONG_DELIMITER
+                    || each.getKey() == CsvOption.WIDTHS
+                    || each.getKey() == CsvOption.SPACES;
             all = program.gives(cutsFields ? CsvOption.DELIMITER : each.getKey())
                     ? all
                     : with(all, each.getKey(), each.getValue());

@@ -1,6 +1,7 @@
 package io.rondo.formats.csv;
-import java.util.List;
+
 import java.io.IOException;
+import java.util.List;
 
 /**
  * Where the head of a file has its table.
@@ -11,6 +12,8 @@ import java.io.IOException;
 record CsvTable(CsvSyntax syntax, CsvHeader header, CsvHead.Row names, int firstRow) {
     CsvTable withoutSubheader(CsvHead head, CsvOptions options) throws IOException {
         List<CsvHead.Row> left = head.rows(syntax, firstRow, options.subheaderRows(), CsvHead.SURVEY_BYTES);
-        return left.isEmpty() ? this : new CsvTable(syntax, header, names, left.get(left.size() - 1).next());
+        return left.isEmpty()
+                ? this
+                : new CsvTable(syntax, header, names, left.get(left.size() - 1).next());
     }
 }

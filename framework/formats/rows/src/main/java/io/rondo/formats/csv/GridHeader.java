@@ -56,10 +56,7 @@ public final class GridHeader {
      * @param notes is told, in clauses, what is in doubt or left out
      */
     public static GridHeader guess(
-            SortedMap<Integer, List<String>> rows,
-            GridOptions options,
-            boolean hasHeader,
-            Consumer<Note> notes)
+            SortedMap<Integer, List<String>> rows, GridOptions options, boolean hasHeader, Consumer<Note> notes)
             throws IOException {
         CsvHead head = head(rows);
         return new GridHeader(head, TableGuess.of(head, ofLines(options), SYNTAX, hasHeader, notes));

@@ -1,10 +1,10 @@
 package io.rondo.formats.csv;
-import java.nio.charset.StandardCharsets;
 
 import io.rondo.engine.recorded.Advice;
 import io.rondo.formats.row.BadValue;
 import io.rondo.plan.bytes.ByteScan;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -195,8 +195,10 @@ final class RowParser {
 
     /** Words the fault. */
     BadValue problem(CsvDialect dialect) {
-        if (fault == Fault.TEXT_AFTER_QUOTE && !openAfterBackslash
-                && !dialect.mayHaveNoQuotes(new String(text.bytes(), start, text.nextLine(start) - start, StandardCharsets.ISO_8859_1))) {
+        if (fault == Fault.TEXT_AFTER_QUOTE
+                && !openAfterBackslash
+                && !dialect.mayHaveNoQuotes(
+                        new String(text.bytes(), start, text.nextLine(start) - start, StandardCharsets.ISO_8859_1))) {
             return new BadValue(wrongQuotes() + DOUBLE_THEM);
         }
         return MULTILINE.on(NO_QUOTES.on(BACKSLASHES.on(new BadValue(wordsOfFault()))));

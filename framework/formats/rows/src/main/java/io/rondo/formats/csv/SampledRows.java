@@ -89,13 +89,18 @@ final class SampledRows {
         CsvOptions options = dialect.options();
         List<String> first = options.gives(CsvOption.DELIMITER) ? List.of() : firstLines();
         List<String> filled = first.stream().filter(line -> !line.isBlank()).toList();
-        if (2 * filled.stream().filter(line -> line.indexOf(CsvSyntax.HIVE) >= 0).count() > filled.size()) {
+        if (2
+                        * filled.stream()
+                                .filter(line -> line.indexOf(CsvSyntax.HIVE) >= 0)
+                                .count()
+                > filled.size()) {
             CsvOptions hive = options.withDelimiter(CsvSyntax.HIVE);
             hive = options.gives(CsvOption.QUOTE) ? hive : hive.withoutQuotes();
             return Optional.of(new Remedy(
                     options.gives(CsvOption.NULL) ? hive : hive.withNullText("\\N"),
-                    Note.notice("the fields are read as Hive writes them: between Ctrl-A, without quotes, and with \\N for null."
-                            + " To read them as CSV, use -D rondo.csv=delimiter=ctrl-a")));
+                    Note.notice(
+                            "the fields are read as Hive writes them: between Ctrl-A, without quotes, and with \\N for null."
+                                    + " To read them as CSV, use -D rondo.csv=delimiter=ctrl-a")));
         }
         Optional<String> delimiter = longDelimiter(filled);
         if (delimiter.isPresent()) {
@@ -108,10 +113,13 @@ final class SampledRows {
         }
         boolean hasComments = !first.isEmpty() && first.get(0).startsWith("#") && !options.gives(CsvOption.COMMENT);
         if (!options.gives(CsvOption.SPACES)
-                && SpacedFields.areIn(first.stream().filter(line -> !line.startsWith("#")).toList(), dialect.syntax().delimiter())) {
+                && SpacedFields.areIn(
+                        first.stream().filter(line -> !line.startsWith("#")).toList(),
+                        dialect.syntax().delimiter())) {
             return Optional.of(new Remedy(
                     hasComments ? options.withSpaces().withComments('#') : options.withSpaces(),
-                    Note.notice("spaces are taken to separate the fields" + (hasComments ? ", and # to begin a comment" : "")
+                    Note.notice("spaces are taken to separate the fields"
+                            + (hasComments ? ", and # to begin a comment" : "")
                             + ". If they do not, use -D rondo.csv=spaces=false")));
         }
         if (options.leavesQuoteOpen() && hasTextInQuotes()) {
@@ -131,12 +139,11 @@ final class SampledRows {
         if (lines == 0) {
             return Optional.empty();
         }
-        return Optional.of(
-                new Remedy(
-                        options.withFooterLines(lines),
-                        Note.refusal(lineOf(bad.get(0))
-                                + " and what follows it may be a footer, or rows that lack fields. To leave that out, use -D rondo.csv=footer="
-                                + lines + ". If those are rows, use -D rondo.csv='footer=0 short-rows'")));
+        return Optional.of(new Remedy(
+                options.withFooterLines(lines),
+                Note.refusal(lineOf(bad.get(0))
+                        + " and what follows it may be a footer, or rows that lack fields. To leave that out, use -D rondo.csv=footer="
+                        + lines + ". If those are rows, use -D rondo.csv='footer=0 short-rows'")));
     }
 
     /** Most files with tabs have no quoting, which the first rows need not show. */

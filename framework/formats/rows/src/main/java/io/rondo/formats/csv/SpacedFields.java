@@ -53,21 +53,31 @@ final class SpacedFields extends RewrittenText {
      */
     static boolean areIn(List<String> lines, char delimiter) {
         List<List<String>> rows = lines.stream()
-                .map(line -> FIELD.matcher(line).results().map(MatchResult::group).toList())
+                .map(line ->
+                        FIELD.matcher(line).results().map(MatchResult::group).toList())
                 .toList();
         for (int top = 0; top < Math.min(MAX_TITLES, rows.size()); top++) {
             int width = rows.get(top).size();
             List<List<String>> table = rows.subList(top, rows.size()).stream()
                     .filter(row -> !row.isEmpty())
                     .toList();
-            List<List<String>> even = table.stream().filter(row -> row.size() == width).toList();
+            List<List<String>> even =
+                    table.stream().filter(row -> row.size() == width).toList();
             if (width > 1
                     && even.size() > 2
                     && even.subList(0, 3).equals(table.subList(0, 3))
                     && 10 * even.size() >= 9 * table.size()) {
                 List<String> own = lines.subList(top, lines.size());
-                boolean aligned = 2 * own.stream().filter(line -> line.strip().contains("  ")).count() > table.size();
-                return 2 * own.stream().filter(line -> line.indexOf(delimiter) >= 0).count() < table.size()
+                boolean aligned = 2
+                                * own.stream()
+                                        .filter(line -> line.strip().contains("  "))
+                                        .count()
+                        > table.size();
+                return 2
+                                        * own.stream()
+                                                .filter(line -> line.indexOf(delimiter) >= 0)
+                                                .count()
+                                < table.size()
                         && isTable(even, aligned, top > 0 && !rows.get(top - 1).isEmpty());
             }
         }
@@ -79,12 +89,17 @@ final class SpacedFields extends RewrittenText {
         int width = rows.get(0).size();
         List<List<String>> data = rows.subList(1, rows.size());
         List<Integer> ofNumbers = IntStream.range(0, width)
-                .filter(column -> 2 * data.stream().filter(row -> isNumber(row, column)).count() > data.size())
+                .filter(column ->
+                        2 * data.stream().filter(row -> isNumber(row, column)).count() > data.size())
                 .boxed()
                 .toList();
         boolean hasUnit = width == 2
                 && ofNumbers.size() == 1
-                && data.stream().map(row -> row.get(1 - ofNumbers.get(0))).distinct().count() == 1;
+                && data.stream()
+                                .map(row -> row.get(1 - ofNumbers.get(0)))
+                                .distinct()
+                                .count()
+                        == 1;
         if (ofNumbers.stream().anyMatch(column -> !isNumber(rows.get(0), column))) {
             return aligned || !hasUnit;
         }

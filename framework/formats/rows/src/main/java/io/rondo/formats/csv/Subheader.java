@@ -9,6 +9,10 @@ import java.util.regex.Pattern;
 final class Subheader {
     static final int MAX_ROWS = 4;
     private static final int COMPARED_ROWS = 200;
+
+    /** Among many names, one may look like a value, as 85+ does. */
+    private static final int WORDS_PER_VALUE = 4;
+
     private static final Pattern MISSING =
             Pattern.compile("(?i)\\s*(|[?.*]+|--?|[(<\\[#]?(NA|N/A|n\\.a\\.|NULL|None|NaN|\\\\N)[)>\\]]?)\\s*");
 
@@ -39,21 +43,23 @@ final class Subheader {
         boolean certain = false;
         for (List<String> row : top) {
             Set<String> words = new HashSet<>();
+            int values = 0;
             for (int column = 0; column < row.size(); column++) {
                 String text = row.get(column);
                 if (!isMissing(text) && holdsValues(data, column)) {
                     if (VALUE.matcher(text).matches() || cells(data, column).contains(text)) {
-                        return false;
+                        values++;
+                    } else {
+                        words.add(text);
                     }
-                    words.add(text);
                 }
             }
-            if (words.isEmpty()) {
+            if (words.size() <= WORDS_PER_VALUE * values) {
                 return false;
             }
             certain |= words.size() > 1
                     || words.stream().anyMatch(LABEL.asMatchPredicate())
-                    || (row.get(0).isBlank() && cells(data, 0).size() == data.size());
+                    || (isMissing(row.get(0)) && cells(data, 0).size() == data.size());
         }
         return certain;
     }

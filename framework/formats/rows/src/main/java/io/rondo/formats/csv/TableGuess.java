@@ -70,7 +70,8 @@ final class TableGuess {
                     long numbers = row.values().stream()
                             .filter(value -> value.strip().matches("-?\\d+([.,]\\d+)?"))
                             .count();
-                    return (row.filledFields() > 2 && numbers > (spaced ? row.width() / 2 : 0))
+                    boolean isWide = !spaced && row.width() >= table.header().width();
+                    return (row.filledFields() > 2 && (isWide || numbers > (spaced ? row.width() / 2 : 0)))
                             || (table.names() == null && row.width() > 1 && !spaced);
                 });
     }
@@ -87,11 +88,7 @@ final class TableGuess {
      * @param notes is told, in clauses, what is in doubt or left out
      */
     static CsvTable of(
-            CsvHead head,
-            CsvOptions options,
-            List<CsvSyntax> syntaxes,
-            boolean hasHeader,
-            Consumer<Note> notes)
+            CsvHead head, CsvOptions options, List<CsvSyntax> syntaxes, boolean hasHeader, Consumer<Note> notes)
             throws IOException {
         Shape best = bestShape(head, syntaxes);
         CsvTable table = table(head, options, syntaxes.size() > 1, best, hasHeader);
@@ -101,9 +98,12 @@ final class TableGuess {
         int start = table.names() == null ? table.firstRow() : table.names().start();
         int line = Math.toIntExact(head.linesBefore(start) + 1);
         if (best.rows().get(0).start() < start) {
-            List<Row> titles = best.rows().stream().filter(row -> row.start() < start && !isComment(row)).toList();
+            List<Row> titles = best.rows().stream()
+                    .filter(row -> row.start() < start && !isComment(row))
+                    .toList();
             String above = "the lines above line " + line;
-            String earlier = "If the table begins earlier, give the number of lines above it, as in -D rondo.csv=skip=0";
+            String earlier =
+                    "If the table begins earlier, give the number of lines above it, as in -D rondo.csv=skip=0";
             notes.accept(
                     mayBeRows(titles, table, options)
                             ? Note.refusal(above
@@ -117,8 +117,10 @@ final class TableGuess {
                             "line " + line
                                     + " is taken for a row, and not for a header. If it names the columns, use -D rondo.csv=header=true"));
         } else if (options.header() && !hasHeader && isInDoubt(head.row(best.syntax(), start), best.rows())) {
-            notes.accept(Note.warning("line " + line
-                    + " is taken for the header, although little sets it apart. If it is a row, use -D rondo.csv=header=false, and otherwise -D rondo.csv=header=true"));
+            notes.accept(
+                    Note.warning(
+                            "line " + line
+                                    + " is taken for the header, although little sets it apart. If it is a row, use -D rondo.csv=header=false, and otherwise -D rondo.csv=header=true"));
         }
         return table.names() == null || options.isOn(CsvOption.LONG_ROWS)
                 ? table
@@ -203,7 +205,8 @@ final class TableGuess {
                 ? best.rows().get(0)
                 : withRowsAbove(firstOfTable(belowFacts(best.rows()), width), best.rows());
         CsvSyntax syntax = best.syntax();
-        boolean isRow = syntax.delimiter() == CsvSyntax.HIVE ? !namesNumbers(first, best.rows()) : isData(first, best.rows());
+        boolean isRow =
+                syntax.delimiter() == CsvSyntax.HIVE ? !namesNumbers(first, best.rows()) : isData(first, best.rows());
         if (!options.header() || first.fault() != null || (!hasHeader && isRow)) {
             List<String> names = new ArrayList<>();
             while (names.size() < (first.fault() == null ? first.width() : width)) {

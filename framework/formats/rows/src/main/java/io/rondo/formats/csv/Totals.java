@@ -92,7 +92,8 @@ public final class Totals {
             double error = Math.abs(sum - total.doubleValue());
             double largest = Math.max(most, -least);
             boolean exact = error <= 1e-9 * size;
-            double rounding = Math.min(ROUNDING * size, (addends + 1) * total.ulp().doubleValue() / 2);
+            double rounding =
+                    Math.min(ROUNDING * size, (addends + 1) * total.ulp().doubleValue() / 2);
             if (addends < 2 || !(exact || (error <= rounding && size > (1 + ROUNDING) * largest))) {
                 return -1;
             } else if (addends == 2 && Math.abs(2 * size - 3 * largest) <= 1e-9 * size) { // it counts on
@@ -171,7 +172,8 @@ public final class Totals {
 
     /** A word that begins the row in a column of numbers or dates is enough beside one sum. Empty cells add to the points. */
     private boolean holdsTotals(boolean afterGap) {
-        List<Long> points = sums.stream().filter(sum -> sum.total != null).map(Sum::points).toList();
+        List<Long> points =
+                sums.stream().filter(sum -> sum.total != null).map(Sum::points).toList();
         int first = IntStream.range(0, last.size())
                 .filter(column -> !last.get(column).isBlank())
                 .findFirst()
@@ -188,6 +190,8 @@ public final class Totals {
                 ? Optional.empty()
                 : Optional.of("line " + found + " holds the totals of the rows above it. To leave it out"
                         + (footer > 1 ? " with what follows it" : "") + ", use -D rondo.csv="
-                        + (belowGap ? "'footer=%s skip-empty-rows'" : "footer=%s").formatted(options.footerLines() + footer) + " if each file ends so. If it is a row, use -D rondo.csv=keep-totals");
+                        + (belowGap ? "'footer=%s skip-empty-rows'" : "footer=%s")
+                                .formatted(options.footerLines() + footer)
+                        + " if each file ends so. If it is a row, use -D rondo.csv=keep-totals");
     }
 }

@@ -109,7 +109,8 @@ public enum FileFormat {
 
     /** Whether the name is one that Rondo and Hadoop give to text, which has no header and no quotes. Hive's has Ctrl-A. */
     static boolean isTextOutput(InputFile file, FileSlice slice) throws IOException {
-        return name(slice).matches("part-([mr]-)?\\d+(-[0-9a-f-]{36,45})?(\\.(gz|bz2|zst|deflate|lz4|snappy))?") && !head(file, slice).matches("(?s)[^\\t\\n]*\\x01.*");
+        return name(slice).matches("part-([mr]-)?\\d+(-[0-9a-f-]{36,45})?(\\.(gz|bz2|zst|deflate|lz4|snappy))?")
+                && !head(file, slice).matches("(?s)[^\\t\\n]*\\x01.*");
     }
 
     private static boolean hasEvenTabs(List<String> lines) {

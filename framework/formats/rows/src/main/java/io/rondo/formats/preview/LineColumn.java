@@ -60,7 +60,8 @@ final class LineColumn extends Sample {
     Shape.Struct columns(boolean allFiles, Consumer<Note> notes) {
         // Comments, or a title that an empty line ends, are not aligned.
         int above = IntStream.range(0, head.size() - 1)
-                .filter(line -> head.get(line).startsWith("#") || (line < MAX_TITLES && head.get(line).isBlank()))
+                .filter(line -> head.get(line).startsWith("#")
+                        || (line < MAX_TITLES && head.get(line).isBlank()))
                 .reduce(0, (lines, line) -> line == lines || line < MAX_TITLES ? line + 1 : lines);
         List<String> widths = widths(head.stream()
                 .skip(above)
@@ -68,9 +69,9 @@ final class LineColumn extends Sample {
                 .map(line -> line.codePoints().toArray())
                 .toList());
         if (widths.size() > 1 && head.stream().anyMatch(line -> line.strip().contains("  "))) {
-            notes.accept(
-                    Note.notice("The first lines are aligned. To read fields of fixed widths, use -D rondo.csv="
-                            + (above == 0 ? "widths=%s" : "'skip=" + above + " widths=%s'").formatted(String.join(",", widths)) + "."));
+            notes.accept(Note.notice("The first lines are aligned. To read fields of fixed widths, use -D rondo.csv="
+                    + (above == 0 ? "widths=%s" : "'skip=" + above + " widths=%s'").formatted(String.join(",", widths))
+                    + "."));
         }
         return new Shape.Struct(List.of(new Shape.Member(NAME, new Shape.Scalar(String.class))));
     }

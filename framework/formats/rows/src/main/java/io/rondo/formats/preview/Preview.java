@@ -168,8 +168,12 @@ public record Preview(
                         sample.examples));
     }
 
-    private static Sample sample(FileFormat format, FileSlice first, Opener opener, Request request) throws IOException {
-        boolean textTable = format == FileFormat.CSV && !request.namesDialect() && request.format().isEmpty() && reading(first, opener, "text", file -> FileFormat.isTextOutput(file, first));
+    private static Sample sample(FileFormat format, FileSlice first, Opener opener, Request request)
+            throws IOException {
+        boolean textTable = format == FileFormat.CSV
+                && !request.namesDialect()
+                && request.format().isEmpty()
+                && reading(first, opener, "text", file -> FileFormat.isTextOutput(file, first));
         return switch (format) {
             case CSV -> new CsvColumns(request, (textTable ? FileFormat.TEXT_TABLE + " " : "") + request.csvOptions());
             case JSON -> new JsonColumns(request);

@@ -1,7 +1,4 @@
 package io.rondo.formats.preview;
-import io.rondo.formats.sheet.SheetRow;
-import io.rondo.formats.sheet.Cell;
-import java.util.Optional;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
@@ -11,10 +8,13 @@ import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.csv.CsvPreview;
 import io.rondo.formats.file.Note;
 import io.rondo.formats.shape.Shape;
+import io.rondo.formats.sheet.Cell;
 import io.rondo.formats.sheet.SheetPreview;
+import io.rondo.formats.sheet.SheetRow;
 import io.rondo.formats.sheet.Workbook;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -24,8 +24,8 @@ final class SheetColumns extends CsvColumns {
 
     private String sheet;
 
-    /** Another sheet with the same columns, if none was asked for. */
-    private Optional<String> twin = Optional.empty();
+    /** If no sheet was asked for: another one that has the same columns, or follows a mere cover. */
+    private Optional<String> rival = Optional.empty();
 
     /** Those of the first workbook; null until it is opened. */
     private List<String> sheets;
@@ -56,9 +56,14 @@ final class SheetColumns extends CsvColumns {
                 }
             }
             CsvPreview preview = SheetPreview.of(workbook, reference(), setting, maxRows, request.lossless());
-            for (String other : request.sheet().isEmpty() && !sheet.isEmpty() ? workbook.sheets() : List.<String>of()) {
-                if (twin.isEmpty() && !other.equals(sheet) && !workbook.isHidden(other) && hasHeader(workbook, other, preview.names())) {
-                    twin = Optional.of(other);
+            boolean isCover = preview.names().size() < 2 || preview.rows().isEmpty();
+            for (String other :
+                    request.sheet().isEmpty() && !sheet.isEmpty() ? workbook.sheetsWithValues() : List.<String>of()) {
+                if (rival.isEmpty()
+                        && !other.equals(sheet)
+                        && !workbook.isHidden(other)
+                        && (isCover || hasHeader(workbook, other, preview.names()))) {
+                    rival = Optional.of(other);
                 }
             }
             return preview;
@@ -89,12 +94,12 @@ final class SheetColumns extends CsvColumns {
                     .filter(name -> !name.equalsIgnoreCase(sheet))
                     .map(RecordSource::literal)
                     .collect(Collectors.joining(", "));
-            notes.accept(Note.notice(
-                    "Only the sheet " + RecordSource.literal(sheet) + " is read. See another with --sheet: " + others
-                            + "."));
+            notes.accept(Note.notice("Only the sheet " + RecordSource.literal(sheet)
+                    + " is read. See another with --sheet: " + others + "."));
         }
-        twin.ifPresent(other -> notes.accept(Note.refusal("The sheets " + RecordSource.literal(sheet) + " and " + RecordSource.literal(other)
-                + " have the same columns. Choose one, as with --sheet " + Connectors.shellWord(sheet) + ", or read all with --sheet '*'.")));
+        rival.ifPresent(other -> notes.accept(Note.refusal("The rows may be in the sheet " + RecordSource.literal(other)
+                + " as well as in " + RecordSource.literal(sheet) + ". Choose one, as with --sheet "
+                + Connectors.shellWord(other) + ". If they have the same columns, --sheet '*' reads all.")));
         if (tables.size() > 1) {
             notes.accept(Note.refusal("The sheet has the tables " + tables + ". Choose one, as with --sheet "
                     + Connectors.shellWord(reference()) + " for the first, or give a range such as B7:H200."));

@@ -1,24 +1,24 @@
 package io.rondo.formats.sheet;
-import io.rondo.formats.row.NumberStyle;
-import io.rondo.formats.csv.Totals;
-import java.util.ArrayDeque;
-import java.util.Deque;
 
 import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.csv.GridHeader;
 import io.rondo.formats.csv.GridOptions;
+import io.rondo.formats.csv.Totals;
 import io.rondo.formats.file.BadRows;
 import io.rondo.formats.file.Note;
 import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.shape.Sampled;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,7 +40,6 @@ final class SheetBatches implements SliceBatches {
     private final Consumer<Note> notes;
     private final Column[] columns;
     private final List<SheetRow> batch = new ArrayList<>();
-
 
     /** The last rows so far of the current table. */
     private final Deque<SheetRow> end = new ArrayDeque<>();
@@ -101,7 +100,9 @@ final class SheetBatches implements SliceBatches {
         for (int row = 0; row < batch.size(); row++) {
             int cells = batch.get(row).cells().size();
             int stray = known.isPresent() ? firstValueOutside(known.get(), batch.get(row)) : -1;
-            Optional<String> uncomputed = tables.get(current).uncomputedIn(batch.get(row), IntStream.range(0, types.size()).mapToObj(header()::position));
+            Optional<String> uncomputed = tables.get(current)
+                    .uncomputedIn(
+                            batch.get(row), IntStream.range(0, types.size()).mapToObj(header()::position));
             if (uncomputed.isPresent()) {
                 badRows.add(row, BadValue.ambiguous(uncomputed.get()));
             } else if (stray >= 0) {
@@ -172,7 +173,8 @@ final class SheetBatches implements SliceBatches {
     }
 
     private void refuseTotals() throws IOException {
-        Optional<Totals> totals = Totals.among(end.stream().map(SheetRow::texts).toList(), options.given(), NumberStyle.POINT);
+        Optional<Totals> totals =
+                Totals.among(end.stream().map(SheetRow::texts).toList(), options.given(), NumberStyle.POINT);
         if (totals.isPresent()) {
             try (var all = new DataRows(tables.get(current), options, note -> {})) {
                 for (SheetRow row; (row = all.next()) != null; ) {

@@ -1,5 +1,4 @@
 package io.rondo.formats.sheet;
-import io.rondo.formats.row.BadValue;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
@@ -10,6 +9,7 @@ import io.rondo.formats.csv.GridOptions;
 import io.rondo.formats.file.Note;
 import io.rondo.formats.file.RowInput;
 import io.rondo.formats.file.SliceBatches;
+import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.plan.format.Configurable;
 import java.io.IOException;

@@ -85,8 +85,7 @@ public final class SheetPreview {
                         .mapToObj(column -> range.hasColumn(column) ? texts.get(column) : "")
                         .toList()));
         boolean known = hasHeader || declared.isPresent() || area.beginsWithHeader();
-        return new SheetTable(
-                area, GridHeader.guess(head, placed, known, notes::add), declared);
+        return new SheetTable(area, GridHeader.guess(head, placed, known, notes::add), declared);
     }
 
     /** Returns whether the table has no further rows. */
@@ -122,18 +121,20 @@ public final class SheetPreview {
         Table declared = table.declared().get();
         CellRange range = declared.range();
         List<SheetRow> head = AreaRows.head(area, options);
-        List<SheetRow> above = head.stream().filter(row -> row.number() < range.firstRow()).toList();
+        List<SheetRow> above =
+                head.stream().filter(row -> row.number() < range.firstRow()).toList();
         String allCells = "To read all cells as rows, use -D rondo.csv='skip=0 header=false'";
         boolean anyBeside = Stream.concat(head.stream(), rows.stream())
                 .anyMatch(row ->
                         row.number() >= range.firstRow() && !row.without(range).isBlank());
-        if (anyBeside || above.stream().filter(row -> row.filled().count() > 1).count() > MAX_WIDE_TITLES || !above.stream().flatMap(SheetRow::filled).allMatch(Cell::isText)) {
+        if (anyBeside
+                || above.stream().filter(row -> row.filled().count() > 1).count() > MAX_WIDE_TITLES
+                || !above.stream().flatMap(SheetRow::filled).allMatch(Cell::isText)) {
             notes.add(Note.refusal(
                     "the table " + declared + " has values above or beside it. To read the table alone, give --sheet "
                             + Connectors.shellWord(declared.name()) + ". " + allCells));
         } else if (!above.isEmpty()) {
-            notes.add(Note.notice("the lines above the table " + declared + " are left out as a title. "
-                    + allCells));
+            notes.add(Note.notice("the lines above the table " + declared + " are left out as a title. " + allCells));
         }
     }
 
@@ -156,7 +157,14 @@ public final class SheetPreview {
                 .flatMap(row -> table.uncomputedIn(row, columns.stream()).stream())
                 .findFirst()
                 .ifPresent(problem -> notes.add(Note.refusal(problem)));
-        CsvPreview.noteOtherRows(rows.stream().map(SheetRow::texts).toList(), row -> rows.get(row).number(), header.hasNames(), complete, options.given(), NumberStyle.POINT, notes::add);
+        CsvPreview.noteOtherRows(
+                rows.stream().map(SheetRow::texts).toList(),
+                row -> rows.get(row).number(),
+                header.hasNames(),
+                complete,
+                options.given(),
+                NumberStyle.POINT,
+                notes::add);
         CsvOptions needed = options.given();
         if (!header.hasNames()) {
             boolean hasTitle = header.rowsAbove() >= table.area().range().firstRow();

@@ -1,5 +1,4 @@
 package io.rondo.formats.sheet;
-import java.util.stream.Stream;
 
 import io.rondo.formats.csv.GridHeader;
 import io.rondo.formats.csv.GridOptions;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Where a workbook has the rows of a record.
@@ -94,8 +94,10 @@ record SheetTable(Area area, GridHeader header, Optional<Table> declared) {
     Optional<String> uncomputedIn(SheetRow row, Stream<Integer> columns) {
         return columns.filter(column -> column >= 0 && row.cell(column).value() instanceof Cell.Uncomputed)
                 .findFirst()
-                .map(column -> "the formula in " + CellRange.address(row.number(), area.range().firstColumn() + column)
-                        + " has no stored result. Open and save the workbook to compute it, or give a range without that cell as the sheet");
+                .map(
+                        column -> "the formula in "
+                                + CellRange.address(row.number(), area.range().firstColumn() + column)
+                                + " has no stored result. Open and save the workbook to compute it, or give a range without that cell as the sheet");
     }
 
     private static boolean hasColumns(Table table, RowType<?> type) {

@@ -61,7 +61,6 @@ public interface Workbook extends Closeable {
 
     List<Table> tables(String sheet) throws IOException;
 
-
     /** Whether the workbook has a model of Power Pivot, whose rows are in no sheet. */
     boolean hasDataModel();
 

@@ -167,7 +167,8 @@ public final class FileTable {
         Preview preview = Preview.of(
                 List.of(new FileSlice(file.uri(), file.identity(), 0, file.length(), file.length(), List.of())),
                 storage::open,
-                new Preview.Request(directory, Optional.empty(), "spaces=false", 0, OptionalInt.of(ROWS_FOR_HEADER), "", true));
+                new Preview.Request(
+                        directory, Optional.empty(), "spaces=false", 0, OptionalInt.of(ROWS_FOR_HEADER), "", true));
         return Optional.of(preview.findings());
     }
 
