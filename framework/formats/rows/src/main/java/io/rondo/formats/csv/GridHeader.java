@@ -56,14 +56,10 @@ public final class GridHeader {
      * @param notes is told, in clauses, what is in doubt or left out
      */
     public static GridHeader guess(
-            SortedMap<Integer, List<String>> rows,
-            GridOptions options,
-            boolean hasHeader,
-            HeaderEvidence evidence,
-            Consumer<Note> notes)
+            SortedMap<Integer, List<String>> rows, GridOptions options, boolean hasHeader, Consumer<Note> notes)
             throws IOException {
         CsvHead head = head(rows);
-        return new GridHeader(head, TableGuess.of(head, ofLines(options), SYNTAX, hasHeader, evidence, notes));
+        return new GridHeader(head, TableGuess.of(head, ofLines(options), SYNTAX, hasHeader, notes));
     }
 
     private static CsvOptions ofLines(GridOptions options) {

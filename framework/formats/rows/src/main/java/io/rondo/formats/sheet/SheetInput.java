@@ -9,6 +9,7 @@ import io.rondo.formats.csv.GridOptions;
 import io.rondo.formats.file.Note;
 import io.rondo.formats.file.RowInput;
 import io.rondo.formats.file.SliceBatches;
+import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.plan.format.Configurable;
 import java.io.IOException;
@@ -53,7 +54,12 @@ public final class SheetInput<R> extends RowInput<R> implements Configurable<Lon
 
     @Override
     protected SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
-        Consumer<Note> notes = note -> note.in(slice.uri()).tell();
+        Consumer<Note> notes = note -> {
+            if (note.level() == Note.Level.REFUSAL) {
+                throw new BadValue(note.text());
+            }
+            note.in(slice.uri()).tell();
+        };
         Workbook workbook = library.open(file);
         try {
             return new SheetBatches(

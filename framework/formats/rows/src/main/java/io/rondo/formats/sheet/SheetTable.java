@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Where a workbook has the rows of a record.
@@ -87,6 +88,16 @@ record SheetTable(Area area, GridHeader header, Optional<Table> declared) {
                         .allMatch(column -> column < 0 || table.range().hasColumn(column)))
                 .findFirst();
         return new SheetTable(area, header, declared);
+    }
+
+    /** A clause on the first of some cells whose formula has no result. */
+    Optional<String> uncomputedIn(SheetRow row, Stream<Integer> columns) {
+        return columns.filter(column -> column >= 0 && row.cell(column).value() instanceof Cell.Uncomputed)
+                .findFirst()
+                .map(
+                        column -> "the formula in "
+                                + CellRange.address(row.number(), area.range().firstColumn() + column)
+                                + " has no stored result. Open and save the workbook to compute it, or give a range without that cell as the sheet");
     }
 
     private static boolean hasColumns(Table table, RowType<?> type) {
