@@ -56,7 +56,7 @@ final class VariantJson {
         }
     }
 
-    /** A value lies in {@code typed_value} if it has that column's type, and else in {@code value}. An object may lie in both. Null if neither has it. */
+    /** A value lies in {@code typed_value} if it has that column's type, and else as encoded bytes. An object may lie in both. Null if neither has it. */
     private String shredded(ColumnType groupType, Object values) {
         RowType<?> type = (RowType<?>) groupType;
         Object[] group = (Object[]) values;
