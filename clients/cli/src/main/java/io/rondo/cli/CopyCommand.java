@@ -46,8 +46,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -120,7 +118,6 @@ public final class CopyCommand extends Command {
         Map<String, String> ofJob = new HashMap<>();
         Map<String, String> ofEngine = SubmitCommand.engineSettings(line, ofJob);
         ofEngine.remove(SettingKey.INCREMENTAL.key()); // the program says which inputs are
-        ofEngine.computeIfPresent(SettingKey.CSV.key(), (key, last) -> allValues(line, key));
         Settings settings = SettingOptions.with(ofEngine);
         boolean onCluster = !spark && settings.has(SettingKey.CLUSTER);
         if (spark || onCluster) {
@@ -291,14 +288,6 @@ public final class CopyCommand extends Command {
             System.err.println(CopyReport.of(end, CopyOptions.parse(line)));
             return print(new Printout(exit, "", JobJson.document(end, List.of()).with("exitCode", exit.number())));
         }
-    }
-
-    /** Each notice advises one option of CSV, and people add one after the other. */
-    private static String allValues(CommandLine line, String key) {
-        return Stream.of(line.getOptionValues("D"))
-                .filter(setting -> setting.startsWith(key + "="))
-                .map(setting -> setting.substring(key.length() + 1))
-                .collect(Collectors.joining(" "));
     }
 
     private static Survey.Result survey(CopyArguments given, Engine engine) {

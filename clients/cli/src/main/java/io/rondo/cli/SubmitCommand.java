@@ -666,7 +666,7 @@ public final class SubmitCommand extends Command {
                 throw new UsageException("-D takes key=value, not " + setting + ".", null);
             }
             String key = setting.substring(0, equals);
-            (key.startsWith("rondo.") ? engine : job).put(key, setting.substring(equals + 1));
+            SettingOptions.add(key.startsWith("rondo.") ? engine : job, key, setting.substring(equals + 1));
         }
     }
 

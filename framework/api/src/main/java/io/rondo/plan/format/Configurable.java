@@ -8,7 +8,7 @@ public interface Configurable<K, V> extends InputFormat<K, V> {
     /**
      * The format for a job with these settings.
      *
-     * @throws io.rondo.api.IllegalPlan if a setting cannot be used
+     * @throws IllegalArgumentException or IllegalPlan if a setting cannot be used
      */
     InputFormat<K, V> configured(Map<String, String> settings);
 }

@@ -1,6 +1,5 @@
 package io.rondo.plan.format;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.plan.compress.UnreadableInput;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
@@ -30,7 +29,7 @@ public final class TextCharset {
 
     private TextCharset() {}
 
-    /** The character set that a job's settings name. Throws {@link IllegalPlan} if there is none of that name. */
+    /** The character set that a job's settings name. Throws an IllegalArgumentException if there is none of that name. */
     public static Optional<Charset> named(Map<String, String> settings) {
         Optional<String> name = OPTION.matcher(settings.getOrDefault(SETTING, ""))
                 .results()
@@ -39,7 +38,7 @@ public final class TextCharset {
         try {
             return name.map(Charset::forName);
         } catch (IllegalArgumentException e) {
-            throw new IllegalPlan(
+            throw new IllegalArgumentException(
                     "The setting " + SETTING
                             + " cannot be used. Its option charset needs the name of a character set, such as"
                             + " windows-1250, and not " + name.orElseThrow() + ".",
@@ -67,7 +66,7 @@ public final class TextCharset {
             throw refusal(
                     uri,
                     "it begins with the byte order mark of " + marked.get() + ", but the character set " + named.get()
-                            + " was named. Read it without that option");
+                            + " was named. Read it without that option, apart from any files that need it");
         }
         return named.or(() -> marked).orElse(StandardCharsets.UTF_8);
     }

@@ -30,12 +30,17 @@ public final class SettingOptions {
             if (equals <= 0) {
                 throw new UsageException("-D takes rondo.key=value, not " + setting + ".", null);
             }
-            given.put(setting.substring(0, equals), setting.substring(equals + 1));
+            add(given, setting.substring(0, equals), setting.substring(equals + 1));
         }
         if (line.hasOption("cluster")) {
             given.put(SettingKey.CLUSTER.key(), line.getOptionValue("cluster"));
         }
         return given;
+    }
+
+    /** A later value replaces an earlier one, but options of CSV add up: each message advises one of them. */
+    public static void add(Map<String, String> given, String key, String value) {
+        given.merge(key, value, (earlier, later) -> key.equals(SettingKey.CSV.key()) ? earlier + " " + later : later);
     }
 
     /** The settings of the user's file, overridden by {@code given}. A given log level takes effect. */

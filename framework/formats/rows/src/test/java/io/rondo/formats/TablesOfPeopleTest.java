@@ -187,6 +187,14 @@ class TablesOfPeopleTest {
     }
 
     @Test
+    void aWordAndANumberMayBeOneColumnOrTwo() throws Exception {
+        Path file = file("a.csv", "Product Name/iPhone 15/Pixel 8/Galaxy 24/");
+        assertRefused(file, "rondo.csv=spaces.", "rondo.csv=spaces=false");
+        assertEquals("Row[Product=Pixel, Name=8]", read(file, "spaces").get(1));
+        assertEquals("Row[Product Name=Pixel 8]", read(file, "spaces=false").get(1));
+    }
+
+    @Test
     void quotesAsTextAreNotAdvisedForAFileThatNeedsItsQuotes() throws Exception {
         String message =
                 assertRefused(file("a.csv", "id,name/1,\"Berg, Ann\"/2,\"a \"big\" one\"/"), "line 3", "doubled");

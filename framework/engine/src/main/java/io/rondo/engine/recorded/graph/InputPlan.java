@@ -1,5 +1,6 @@
 package io.rondo.engine.recorded.graph;
 
+import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.Origin;
@@ -27,12 +28,20 @@ public record InputPlan<K, V>(Origin<K, V> origin, Optional<TappedInput> tapped)
         return input.format() instanceof Configurable<K, V> format
                 ? new Input<>(
                         input.paths(),
-                        format.configured(settings),
+                        configured(format, settings),
                         input.keyType(),
                         input.valueType(),
                         input.compression(),
                         input.position())
                 : input;
+    }
+
+    private static <K, V> InputFormat<K, V> configured(Configurable<K, V> format, Map<String, String> settings) {
+        try {
+            return format.configured(settings);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalPlan(e.getMessage(), e);
+        }
     }
 
     /** Empty if it reads a source. */

@@ -126,7 +126,9 @@ final class CsvBatches implements SliceBatches {
             return -1;
         }
         batches++;
-        if (Sampled.class.isAssignableFrom(type.javaClass()) && check.isEmptyFrom(scanner.start(scanned))) {
+        if (Sampled.class.isAssignableFrom(type.javaClass())
+                && check.isEmptyFrom(scanner.start(scanned))
+                && !text.goesOn()) {
             refuseTotals();
         }
         recodes =

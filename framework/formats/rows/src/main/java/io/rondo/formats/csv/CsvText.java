@@ -5,6 +5,7 @@ import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.format.RecordLimit;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.util.Arrays;
 import java.util.function.Supplier;
 
@@ -22,7 +23,7 @@ final class CsvText {
     private static final int LINE_END = "\r\n".length();
     private static final int SPARE_BYTES = LINE_END + CsvScanner.BLOCK + Long.BYTES;
 
-    private final InputStream in;
+    private final PushbackInputStream in;
     private final RecordLimit limit = RecordLimit.current();
     private byte[] bytes = new byte[SPARE_BYTES];
     private int capacity;
@@ -36,7 +37,7 @@ final class CsvText {
 
     /** @param position that of the stream's first byte */
     CsvText(InputStream in, long position, int capacity) {
-        this.in = in;
+        this.in = new PushbackInputStream(in);
         this.position = position;
         this.capacity = capacity;
     }
@@ -131,6 +132,15 @@ final class CsvText {
     /** Whether the text has no lines after the window. */
     boolean exhausted() {
         return exhausted;
+    }
+
+    /** Whether the byte after the window belongs to a line with text. */
+    boolean goesOn() throws IOException {
+        int next = exhausted ? -1 : in.read();
+        if (next >= 0) {
+            in.unread(next);
+        }
+        return next >= 0 && next != '\r' && next != '\n';
     }
 
     /** Reading may replace the array. */

@@ -19,7 +19,6 @@ final class SampledRows {
     private final CsvHead head;
     private final CsvTable table;
     private final CsvDialect dialect;
-    private final List<Row> all;
     private final List<Row> good = new ArrayList<>();
     private final List<Row> bad = new ArrayList<>();
     private final List<Row> comments = new ArrayList<>();
@@ -33,7 +32,6 @@ final class SampledRows {
         this.head = head;
         this.table = table;
         this.dialect = dialect;
-        this.all = all;
         CsvHeader header = table.header();
         // A nameless column at the end counts if it has values, or if later rows may have some.
         boolean open = !complete
@@ -112,10 +110,17 @@ final class SampledRows {
                                             + " equally often, so that is taken for the delimiter. Name another as in -D rondo.csv=delimiter=comma")));
         }
         boolean hasComments = !first.isEmpty() && first.get(0).startsWith("#") && !options.gives(CsvOption.COMMENT);
-        if (!options.gives(CsvOption.SPACES)
-                && SpacedFields.areIn(
+        SpacedFields.Verdict spaced = options.gives(CsvOption.SPACES)
+                ? SpacedFields.Verdict.NO_TABLE
+                : SpacedFields.judge(
                         first.stream().filter(line -> !line.startsWith("#")).toList(),
-                        dialect.syntax().delimiter())) {
+                        dialect.syntax().delimiter());
+        if (spaced == SpacedFields.Verdict.IN_DOUBT) {
+            return Optional.of(new Remedy(
+                    options.with(CsvOption.SPACES, "false"),
+                    Note.refusal("each line has a word and a number. If those are two columns, use -D rondo.csv=spaces."
+                            + " If they are one, use -D rondo.csv=spaces=false")));
+        } else if (spaced == SpacedFields.Verdict.TABLE) {
             return Optional.of(new Remedy(
                     hasComments ? options.withSpaces().withComments('#') : options.withSpaces(),
                     Note.notice("spaces are taken to separate the fields"

@@ -13,6 +13,14 @@ final class SpacedFields extends RewrittenText {
     private static final Pattern NUMBER = Pattern.compile("[-+]?\\.?\\d[\\d.]*([eE][-+]?\\d+)?");
     private static final int MAX_TITLES = 10;
 
+    /** What some lines are. */
+    enum Verdict {
+        TABLE,
+        /** A word and a number, as in "Pixel 8". */
+        IN_DOUBT,
+        NO_TABLE
+    }
+
     private final int quote;
     private boolean lineBegun;
     private boolean fieldBegun;
@@ -51,7 +59,7 @@ final class SpacedFields extends RewrittenText {
      * @param lines without comments
      * @param delimiter the one that the file would have otherwise
      */
-    static boolean areIn(List<String> lines, char delimiter) {
+    static Verdict judge(List<String> lines, char delimiter) {
         List<List<String>> rows = lines.stream()
                 .map(line ->
                         FIELD.matcher(line).results().map(MatchResult::group).toList())
@@ -73,19 +81,19 @@ final class SpacedFields extends RewrittenText {
                                         .filter(line -> line.strip().contains("  "))
                                         .count()
                         > table.size();
-                return 2
-                                        * own.stream()
-                                                .filter(line -> line.indexOf(delimiter) >= 0)
-                                                .count()
-                                < table.size()
-                        && isTable(even, aligned, top > 0 && !rows.get(top - 1).isEmpty());
+                long delimited = own.stream()
+                        .filter(line -> line.indexOf(delimiter) >= 0)
+                        .count();
+                return 2 * delimited < table.size()
+                        ? judge(even, aligned, top > 0 && !rows.get(top - 1).isEmpty())
+                        : Verdict.NO_TABLE;
             }
         }
-        return false;
+        return Verdict.NO_TABLE;
     }
 
     /** @param belowText whether a line stands right above the rows, which without a header may be the name of one column */
-    private static boolean isTable(List<List<String>> rows, boolean aligned, boolean belowText) {
+    private static Verdict judge(List<List<String>> rows, boolean aligned, boolean belowText) {
         int width = rows.get(0).size();
         List<List<String>> data = rows.subList(1, rows.size());
         List<Integer> ofNumbers = IntStream.range(0, width)
@@ -100,10 +108,13 @@ final class SpacedFields extends RewrittenText {
                                 .distinct()
                                 .count()
                         == 1;
-        if (ofNumbers.stream().anyMatch(column -> !isNumber(rows.get(0), column))) {
-            return aligned || !hasUnit;
+        boolean hasHeader = ofNumbers.stream().anyMatch(column -> !isNumber(rows.get(0), column));
+        if (!hasHeader && (belowText || (!aligned && 2 * ofNumbers.size() < width))) {
+            return Verdict.NO_TABLE;
+        } else if (aligned || width > 2 || ofNumbers.size() == width) {
+            return Verdict.TABLE;
         }
-        return !belowText && (aligned || (2 * ofNumbers.size() >= width && !hasUnit));
+        return hasUnit ? Verdict.NO_TABLE : Verdict.IN_DOUBT;
     }
 
     private static boolean isNumber(List<String> row, int column) {

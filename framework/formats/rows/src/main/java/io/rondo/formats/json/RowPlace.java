@@ -23,7 +23,8 @@ public record RowPlace(RowShape shape, List<String> members) {
     static RowPlace of(String path) {
         String rest = path.replaceFirst("^\\$?\\.|^\\$(?=$|\\[)", "").replaceFirst("\\[\\*?]$", "");
         List<String> members = new ArrayList<>();
-        for (Matcher step; (step = STEP.matcher(rest)).lookingAt(); rest = rest.substring(step.end())) {
+        for (Matcher step = STEP.matcher(rest); step.lookingAt(); step = STEP.matcher(rest)) {
+            rest = rest.substring(step.end());
             members.add(step.group(1) != null ? step.group(1) : step.group(2).replace("\"\"", "\""));
         }
         if (!rest.isEmpty() && !rest.equals("*")) {

@@ -4,6 +4,8 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.engine.executed.io.SplitReader.Opener;
+import io.rondo.formats.csv.CsvOptions;
+import io.rondo.formats.csv.GridOptions;
 import io.rondo.formats.file.DirectoryColumns;
 import io.rondo.formats.file.Note;
 import io.rondo.formats.file.WatchedFile;
@@ -112,6 +114,9 @@ public record Preview(
      * @param files at least one, and none that is empty
      */
     public static Preview of(List<FileSlice> files, Opener opener, Request request) throws IOException {
+        if (TextCharset.OPTION.matcher(request.csvOptions()).find()) { // a wrong name is no fault of the files
+            var unused = new GridOptions(CsvOptions.DEFAULT).withSetting(request.csvOptions());
+        }
         FileSlice first = files.get(0);
         FileFormat format = request.format().isPresent()
                 ? request.format().get()
