@@ -88,7 +88,7 @@ public final class TextCharset {
     public static String problem(String subject, Charset charset) {
         return subject + " is not valid " + charset + ". Unless the file is damaged, name its character set:"
                 + " -D rondo.csv=charset=windows-1252 is usual in Western Europe and America, windows-1250 in Central Europe,"
-                + " windows-1251 for Cyrillic, and windows-1254 for Turkish";
+                + " windows-1251 for Cyrillic, windows-1254 for Turkish, and GB18030, Big5, windows-31j or windows-949 in East Asia";
     }
 
     /** The failure of a file at a line that is no text in its character set. */

@@ -187,6 +187,11 @@ class TablesOfPeopleTest {
     }
 
     @Test
+    void numbersThatDoubleAreNoTotals() throws Exception {
+        assertEquals(4, read(file("a.csv", "tier,gb,price/A,128,100/B,128,100/C,256,200/D,512,400/"), "").size());
+    }
+
+    @Test
     void aWordAndANumberMayBeOneColumnOrTwo() throws Exception {
         Path file = file("a.csv", "Product Name/iPhone 15/Pixel 8/Galaxy 24/");
         assertRefused(file, "rondo.csv=spaces.", "rondo.csv=spaces=false");

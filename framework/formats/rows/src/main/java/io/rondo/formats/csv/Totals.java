@@ -80,6 +80,10 @@ public final class Totals {
             return isLabel() || (Subheader.isMissing(cell) && !anyEmpty);
         }
 
+        boolean doubles() {
+            return total.doubleValue() == 2 * most;
+        }
+
         boolean mayAddUp() {
             return addends > 0
                     && (Math.abs(sum) <= (1 + ROUNDING) * Math.abs(total.doubleValue())
@@ -179,7 +183,10 @@ public final class Totals {
                 .findFirst()
                 .orElseThrow();
         long apart = Math.min(2, sums.stream().filter(Sum::isUnusual).count() + (afterGap ? 1 : 0));
+        // Sizes and prices often double from row to row, so such a row needs something else that sets it apart.
+        boolean doubles = sums.stream().filter(sum -> sum.total != null).allMatch(Sum::doubles);
         return points.stream().anyMatch(each -> each >= 0)
+                && (apart > 0 || !doubles)
                 && (sums.get(first).isLabel()
                         || apart + points.stream().mapToLong(each -> each).sum() >= ENOUGH);
     }
@@ -192,6 +199,6 @@ public final class Totals {
                         + (footer > 1 ? " with what follows it" : "") + ", use -D rondo.csv="
                         + (belowGap ? "'footer=%s skip-empty-rows'" : "footer=%s")
                                 .formatted(options.footerLines() + footer)
-                        + " if each file ends so. If it is a row, use -D rondo.csv=keep-totals");
+                        + " if each file ends so, and otherwise copy this file apart with that option. If it is a row, use -D rondo.csv=keep-totals");
     }
 }

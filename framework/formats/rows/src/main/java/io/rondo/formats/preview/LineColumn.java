@@ -1,4 +1,6 @@
 package io.rondo.formats.preview;
+import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 
 import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
@@ -68,12 +70,25 @@ final class LineColumn extends Sample {
                 .filter(line -> !line.isBlank())
                 .map(line -> line.codePoints().toArray())
                 .toList());
-        if (widths.size() > 1 && head.stream().anyMatch(line -> line.strip().contains("  "))) {
+        if (widths.size() > 1 && !joinsFields(widths, head.subList(above, head.size())) && head.stream().anyMatch(line -> line.strip().contains("  "))) {
             notes.accept(Note.notice("The first lines are aligned. To read fields of fixed widths, use -D rondo.csv="
                     + (above == 0 ? "widths=%s" : "'skip=" + above + " widths=%s'").formatted(String.join(",", widths))
                     + "."));
         }
         return new Shape.Struct(List.of(new Shape.Member(NAME, new Shape.Scalar(String.class))));
+    }
+
+    /** Whether some field has a run of spaces within it in most lines, as when a remark lies across several columns. */
+    private static boolean joinsFields(List<String> widths, List<String> lines) {
+        Pattern fields = Pattern.compile(
+                widths.stream().map(width -> "(.{0," + width + "})").collect(Collectors.joining()));
+        long joined = lines.stream()
+                .map(fields::matcher)
+                .filter(line -> line.lookingAt()
+                        && IntStream.rangeClosed(1, widths.size())
+                                .anyMatch(field -> line.group(field).strip().contains("  ")))
+                .count();
+        return 2 * joined > lines.size();
     }
 
     /** A field begins after each place at which no line has a character. */
