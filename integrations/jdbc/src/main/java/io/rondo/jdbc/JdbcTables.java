@@ -1,4 +1,5 @@
 package io.rondo.jdbc;
+import io.rondo.jdbc.write.TableZones;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Sink;
@@ -62,12 +63,12 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema, Loading
 
     @Override
     public Tables loading(ZoneId zone, boolean ofFiles) {
-        return new JdbcTables(jdbc, database, schema, new Loading(Optional.of(zone), ofFiles));
+        return new JdbcTables(jdbc, database, schema, new Loading(Optional.of(zone), ofFiles, zone.getId()));
     }
 
     @Override
-    public Tables loadingWithoutZone(boolean ofFiles) {
-        return new JdbcTables(jdbc, database, schema, new Loading(Optional.empty(), ofFiles));
+    public Tables loadingAsFound(Optional<ZoneId> zone, boolean ofFiles) {
+        return new JdbcTables(jdbc, database, schema, new Loading(zone, ofFiles, TableZones.OF_DATABASE));
     }
 
     @Override
@@ -210,8 +211,8 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema, Loading
     }
 
     @Override
-    public boolean wasLoadedInUtc(String table) throws Exception {
-        return new TargetColumns(database).hasEarlierLoads(sql(table));
+    public Map<String, Optional<ZoneId>> timeZonesOf(List<String> tables, Optional<ZoneId> own) throws Exception {
+        return new TargetColumns(database).zonesOf(tables.stream().map(this::sql).toList(), own);
     }
 
     @Override
@@ -255,6 +256,13 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema, Loading
     public Optional<String> documentType() {
         return database.dialect() instanceof Writing writing
                 ? writing.documentType().map(type -> DeclaredTypes.text(writing, Catalog.DeclaredType.of(type)))
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> instantType() {
+        return database.dialect() instanceof Writing writing
+                ? writing.instantType().map(type -> DeclaredTypes.text(writing, Catalog.DeclaredType.of(type)))
                 : Optional.empty();
     }
 

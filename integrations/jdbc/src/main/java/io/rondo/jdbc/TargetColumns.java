@@ -19,7 +19,7 @@ import io.rondo.jdbc.read.Reading;
 import io.rondo.jdbc.read.Relation;
 import io.rondo.jdbc.read.SourceColumn;
 import io.rondo.jdbc.sql.SqlType;
-import io.rondo.jdbc.write.EarlierLoads;
+import io.rondo.jdbc.write.TableZones;
 import io.rondo.jdbc.write.ExactTimes;
 import io.rondo.jdbc.write.Loading;
 import io.rondo.jdbc.write.LocalTimes;
@@ -154,13 +154,13 @@ record TargetColumns(Database database) {
         });
     }
 
-    /** Whether a release before 0.8.0 has loaded the table. */
-    boolean hasEarlierLoads(String sql) throws Exception {
+    /** As {@link TableZones#of}. */
+    Map<String, Optional<ZoneId>> zonesOf(List<String> tables, Optional<ZoneId> own) throws Exception {
         try (Session session = database.connectToExisting();
                 Server server = Server.on(session, database.url(), "", "")) {
-            return !new EarlierLoads(server, database).of(sql).isEmpty();
+            return new TableZones(server).of(tables, own);
         } catch (ConnectorRefusal mayNotReadLedger) {
-            return false;
+            return Map.of();
         }
     }
 

@@ -146,7 +146,7 @@ class CopyValuesTest extends CopyCommands {
     @EnumSource(names = {"POSTGRES", "MARIADB"})
     void aTableThatAnEarlierReleaseHasLoadedChangesItsZoneOnlyOnRequest(Kind kind) throws Exception {
         boolean postgres = kind == Kind.POSTGRES;
-        for (String table : List.of("earlier", "others")) {
+        for (String table : List.of("earlier", "others", "unfilled")) {
             sql(kind, "CREATE TABLE " + table + " (sold " + (postgres ? "timestamptz)" : "timestamp NULL)"));
         }
         sql(kind, "INSERT INTO others VALUES ('2024-01-01')");
@@ -156,23 +156,33 @@ class CopyValuesTest extends CopyCommands {
         sql(kind, "UPDATE rondo_commits SET receipts = NULL, ended = '2024-05-01' WHERE state = 'published'");
         sql(kind, postgres ? "ALTER ROLE etl SET timezone = 'Europe/Berlin'" : "SET GLOBAL time_zone = '+02:00'");
         try {
-            load(0, "sold\n2024-05-02 10:00\n", into(kind, "others") + " --append");
+            load(0, "sold\n2024-05-01 12:00\n", into(kind, "unfilled") + " --append");
+            load(0, "sold\n2024-05-02 12:00\n", into(kind, "unfilled") + " --append");
+            assertEquals(
+                    List.of("1"), rows(kind, "SELECT count(*) FROM rondo_commits WHERE ended < '2024-06-01'"));
             load(0, "sold\n2024-05-02 10:00Z\n", into);
             String local = "sold\n2024-05-03 10:00\n";
-            assertEquals(
-                    "zone-ambiguous", load(2, local, into).at("/failure/code").asText());
-            assertThat(failure(loadJson(
-                            1, into + " --sample 1", "{'sold':null}\n".repeat(3000) + "{'sold':'2024-05-03 10:00'}")))
-                    .contains("--time-zone");
-            load(0, local, into + " --time-zone UTC");
             String advice = "--time-zone " + (postgres ? "Europe/Berlin" : "+02:00");
-            assertThat(failure(load(2, "sold\n2024-05-04 12:00\n", into))).contains(advice);
-            load(0, "sold\n2024-05-04 12:00\n", into + " " + advice);
-            load(0, "sold\n2024-05-05 12:00\n", into);
+            for (String table : List.of(into, into(kind, "others") + " --append")) {
+                JsonNode refused = load(2, local, table);
+                assertEquals("zone-ambiguous", refused.at("/failure/code").asText());
+                assertThat(failure(refused)).contains(advice);
+            }
+            JsonNode late = loadJson(
+                    Commands.ANY_EXIT,
+                    into + " --sample 1 --rejects @bad",
+                    "{'sold':null}\n".repeat(3000) + "{'sold':'2024-05-03 10:00'}");
+            assertEquals("zone-ambiguous", late.at("/failure/code").asText());
+            load(0, local, into + " --time-zone UTC");
+            load(0, "sold\n2024-05-04 10:00\n", into);
+            assertSaid("as --time-zone said in an earlier copy");
+            load(0, "sold\n2024-05-05 12:00\n", into + " " + advice);
+            load(0, "sold\n2024-05-06 12:00\n", into);
         } finally {
             sql(kind, postgres ? "ALTER ROLE etl RESET timezone" : "SET GLOBAL time_zone = '+00:00'");
+            sql(kind, "DELETE FROM rondo_commits WHERE ended < '2024-06-01'");
         }
-        assertThat(rows(kind, "SELECT sold FROM earlier")).hasSize(5).allMatch(time -> time.contains(" 10:00:00"));
+        assertThat(rows(kind, "SELECT sold FROM earlier UNION ALL SELECT sold FROM unfilled")).hasSize(8).allMatch(time -> time.contains(" 10:00:00"));
     }
 
     @ParameterizedTest
@@ -312,8 +322,8 @@ class CopyValuesTest extends CopyCommands {
             sql(kind, postgres ? "ALTER ROLE etl RESET timezone" : "SET GLOBAL time_zone = '+00:00'");
         }
         assertThat(failure(load(2, csv, into + " --time-zone CET"))).contains("Europe/Berlin");
-        assertThat(failure(load(2, csv, into + " --time-zone +02:00 --type sold=Instant")))
-                .contains("LocalDateTime");
+        load(0, csv, into + " --time-zone +02:00 --type sold=Instant");
+        assertThat(rows(kind, "SELECT sold FROM sales ORDER BY id").get(0)).startsWith("2024-05-01 21:30:00");
     }
 
     @ParameterizedTest
@@ -366,8 +376,7 @@ class CopyValuesTest extends CopyCommands {
 
         load(0, "id,hash\n1,0x01\n2,0x01ff\n", into);
         assertEquals(List.of("01", "01ff"), rows(kind, hex));
-        load(0, "id,hash\n1,0x01\n2,0x01ff\n3,Af8C\n", into);
-        assertEquals(List.of("d31d35", "01ff", "01ff02"), rows(kind, hex));
+        assertThat(failure(load(2, "id,hash\n1,0x01\n2,0x01ff\n3,Af8C\n", into))).contains("digits or Base64");
         assertThat(failure(load(2, "id,hash\n1,hello\n", into))).contains("neither Base64", "COLUMN=String");
         assertThat(failure(load(2, "id,hash\n1,0123456789abcdef\n", into))).contains("hexadecimal digits or Base64");
 
@@ -583,5 +592,50 @@ class CopyValuesTest extends CopyCommands {
         }
         assertThat(failure(load(2, header + "\n1" + ",1".repeat(1000) + "\n", "@wide")))
                 .contains("1001 columns, and the limit is 1000");
+    }
+
+    @Test
+    void onlyASampleOfBase64MakesBase64OfHexadecimalDigits() throws Exception {
+        sql(Kind.SQLITE, "CREATE TABLE sums (id int, hash blob)");
+        String into = into(Kind.SQLITE, "sums") + " --replace-rows";
+        String hex = "SELECT lower(hex(hash)) FROM sums ORDER BY id";
+        String md5 = "900150983cd24fb0d6963f7d28e17f72";
+        for (String digits : List.of(md5, "cafe1234", "001a2b3c4d5e")) {
+            assertThat(failure(load(2, "id,hash\n1," + digits + "\n2,NULL\n", into))).contains("digits or Base64");
+        }
+        String marked = "id,hash\n1,0x01ff02\n2,NULL\n";
+        assertThat(failure(load(2, marked, into))).contains("rondo.csv=null=NULL");
+        assertEquals(1, load(0, marked, into + " --rejects @bad").path("rejects").asInt());
+        assertEquals(List.of("01ff02"), rows(Kind.SQLITE, hex));
+        String late = "id,hash\n1,\n2," + md5 + "\n3,0x01ff02\n4,NULL\n5,dGVzdA==\n";
+        assertEquals(3, load(0, late, into + " --sample 1 --rejects @late").path("rejects").asInt());
+        load(0, "id,hash\n1,AAAA\n2,1234\n", into);
+        assertEquals(List.of("000000", "d76df8"), rows(Kind.SQLITE, hex));
+    }
+
+    @Test
+    void localTimesThatAreDeclaredAsInstantsAreInTheDatabasesZone() throws Exception {
+        String csv = "at\n2024-05-01 19:00:00\n2024-05-01T10:00:00Z\n1950-07-01 20:00:00\n";
+        String into = into(Kind.POSTGRES, "declared") + " --type at=Instant";
+        sql(Kind.POSTGRES, "ALTER ROLE etl SET timezone = 'Asia/Tokyo'");
+        try {
+            load(0, csv, into);
+            load(0, csv, into + " --overwrite");
+            load(0, csv, into + " --compare");
+        } finally {
+            sql(Kind.POSTGRES, "ALTER ROLE etl RESET timezone");
+        }
+        assertThat(rows(Kind.POSTGRES, "SELECT at FROM declared")).hasSize(3).allMatch(at -> at.endsWith(" 10:00:00+00"));
+    }
+
+    @Test
+    void aMirrorSaysThatItsKeyGetsAZone() throws Exception {
+        sql(Kind.POSTGRES, """
+                CREATE TABLE ticks (at timestamp PRIMARY KEY);
+                INSERT INTO ticks VALUES ('2024-05-01');
+                CREATE TABLE zoned_ticks (at timestamptz PRIMARY KEY)""");
+        copy(0, databases.url(Kind.POSTGRES) + " --tables ticks " + into(Kind.POSTGRES, "zoned_ticks")
+                + " --incremental @position --time-zone Europe/Berlin");
+        assertSaid("Each run replaces all rows of zoned_ticks");
     }
 }

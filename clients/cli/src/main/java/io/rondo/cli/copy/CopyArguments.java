@@ -81,28 +81,25 @@ public final class CopyArguments extends OptionValues {
     Optional<Tables> target() {
         boolean ofFiles = !Location.isAddress(from);
         return tables(to, "to-")
-                .map(tables -> timeZone()
-                        .map(zone -> tables.loading(zone, ofFiles))
-                        .orElseGet(() -> tables.loadingWithoutZone(ofFiles)));
+                .map(tables -> has("time-zone")
+                        ? tables.loading(timeZone().orElseThrow(), ofFiles)
+                        : tables.loadingAsFound(timeZone(), ofFiles));
     }
 
-    /** With the zone that the survey has found for times without one; empty if that is in doubt. */
-    CopyArguments inZone(Optional<ZoneId> zone) {
-        return zone.equals(timeZone())
-                ? this
-                : new CopyArguments(
-                        from,
-                        to,
-                        Stream.concat(
-                                        options().stream(),
-                                        Stream.of("--time-zone="
-                                                + zone.map(ZoneId::getId).orElse("")))
-                                .toList());
+    /** With the zone that the survey has found for times without one. */
+    CopyArguments inZone(TargetZone found) {
+        if (has("time-zone") || (!found.isNamed() && found.zone().equals(timeZone()))) {
+            return this;
+        }
+        String option = (found.isNamed() ? "--time-zone=" : "--found-zone=")
+                + found.zone().map(ZoneId::getId).orElse("");
+        return new CopyArguments(
+                from, to, Stream.concat(options().stream(), Stream.of(option)).toList());
     }
 
     /** Empty if it is in doubt. The arguments of a survey's job name any zone but UTC. */
     Optional<ZoneId> timeZone() {
-        return Optional.of(one("time-zone").orElse("UTC"))
+        return Optional.of(one("time-zone").or(() -> one("found-zone")).orElse("UTC"))
                 .filter(name -> !name.isEmpty())
                 .map(name -> ZoneId.of(name).normalized());
     }

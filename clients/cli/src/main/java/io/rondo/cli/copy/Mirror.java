@@ -92,11 +92,17 @@ final class Mirror {
     /** Keys that are read from the copy would be given their zone a second time. */
     private boolean shiftsKey(Table table, Table copy) {
         Map<String, String> names = new TablePair(table, Optional.of(copy)).columns();
-        return given.shiftsTimes()
-                && table.key().stream()
-                        .anyMatch(name -> names.containsKey(name)
-                                && table.schema().typeOf(name) != Instant.class
-                                && copy.schema().typeOf(names.get(name)) == Instant.class);
+        List<String> shifted = table.key().stream()
+                .filter(name -> given.shiftsTimes()
+                        && names.containsKey(name)
+                        && table.schema().typeOf(name) != Instant.class
+                        && copy.schema().typeOf(names.get(name)) == Instant.class)
+                .toList();
+        if (!shifted.isEmpty()) {
+            Warnings.notice("Each run replaces all rows of " + copy.name() + ", since its key has a zone in "
+                    + String.join(", ", shifted) + ", and that of the source has none.");
+        }
+        return !shifted.isEmpty();
     }
 
     private Optional<String> trustedCursor(Table table) throws Exception {

@@ -41,11 +41,6 @@ final class OpenValues {
 
     private static final Scalar TEXT = new Scalar(String.class);
 
-    private static final Pattern HEXADECIMAL = Pattern.compile("0x\\p{XDigit}*");
-
-    /** A digest has the letters of Base64 too, which hardly ever makes so many of them in a row. */
-    private static final Pattern DIGEST = Pattern.compile("(?=.*\\d)(?:[0-9a-f]{16,}|[0-9A-F]{16,})");
-
     /** JSON has escapes of its own. */
     private static final Pattern ESCAPE = Pattern.compile("^(?![{\\[\"])[^\\\\]*+\\\\[tnr0\\\\]");
 
@@ -95,7 +90,7 @@ final class OpenValues {
             Shape guess = guesses.get(i).shape();
             Optional<Shape> wanted = Optional.ofNullable(twins.get(name)).map(Member::shape);
             Optional<Shape> shape = declared.contains(name)
-                    ? Optional.empty()
+                    ? Optional.<Shape>of(TIME).filter(any -> isLocalInstant(column, wanted))
                     : wanted.filter(OpenValues::isBinary).isPresent()
                             ? asBytes(name, guess, wanted.get())
                             : asText(name, guess, wanted);
@@ -104,9 +99,22 @@ final class OpenValues {
             }
             if (shape.equals(Optional.of(DOCUMENT))) {
                 target.documentType().ifPresent(type -> newTypes.put(name, type));
+            } else if (shape.isPresent() && declared.contains(name)) {
+                target.instantType().ifPresent(type -> newTypes.put(name, type));
             }
         }
         return typed.withSchema(Shapes.withMembers(typed.schema(), members)).withDeclaredTypes(newTypes);
+    }
+
+    private boolean isPostgres() {
+        return given.to().startsWith("jdbc:postgresql:");
+    }
+
+    /** Whether a column that is declared as instants has times that need the sink's zone. */
+    private boolean isLocalInstant(Member column, Optional<Shape> wanted) {
+        return column.shape().equals(new Scalar(Instant.class))
+                && wanted.map(this::shifts).orElse(given.shiftsTimes() && isPostgres())
+                && hasLocalText(column.name());
     }
 
     /** The shape in which a column is passed on as the file spells it; empty if it is converted. */
@@ -129,7 +137,7 @@ final class OpenValues {
         boolean isArray = wanted.map(Shape.ListOf.class::isInstance)
                 .orElse(element instanceof Scalar
                         && !element.equals(DOCUMENT)
-                        && given.to().startsWith("jdbc:postgresql:"));
+                        && isPostgres());
         if (!isArray) {
             return Optional.of(DOCUMENT);
         } else if (element instanceof Scalar
@@ -235,21 +243,15 @@ final class OpenValues {
 
     /** Empty for the text of an array as PostgreSQL prints it, which the server reads. */
     private Optional<Shape> asBytes(String name, Shape guess, Shape wanted) {
-        List<String> texts = elementsOf(name)
-                .map(Object::toString)
-                .filter(text -> !text.isEmpty())
-                .toList();
-        if (!texts.isEmpty() && texts.stream().allMatch(DIGEST.asMatchPredicate())) {
-            throw new UsageException(
-                    "The values of " + name
-                            + " may be hexadecimal digits or Base64, and their column is binary. For digits,"
-                            + " write \\x before each value. For Base64, give --type "
-                            + ShellWords.quoted(name + "=byte[]")
-                            + ". To store the text itself, give --type " + ShellWords.quoted(name + "=String") + ".",
-                    null);
-        }
-        boolean isHex = !texts.isEmpty() && texts.stream().allMatch(HEXADECIMAL.asMatchPredicate());
-        Shape bytes = new Scalar(byte[].class, isHex ? TargetForm.HEX_BYTES : TargetForm.BYTES, 0, 0);
+        String form = TargetForm.ofBytesLike(elementsOf(name).map(Object::toString).toList())
+                .orElseThrow(() -> new UsageException(
+                        "The values of " + name
+                                + " may be hexadecimal digits or Base64, and their column is binary. For digits,"
+                                + " write \\x before each value. For Base64, give --type "
+                                + ShellWords.quoted(name + "=byte[]")
+                                + ". To store the text itself, give --type " + ShellWords.quoted(name + "=String") + ".",
+                        null));
+        Shape bytes = new Scalar(byte[].class, form, 0, 0);
         if (wanted instanceof Scalar) {
             return Optional.of(bytes);
         }
@@ -260,7 +262,7 @@ final class OpenValues {
     boolean dependsOnTarget(Table source) {
         return Shapes.structOf(source.schema()).members().stream()
                 .map(Member::shape)
-                .anyMatch(shape -> (given.timeZone().isEmpty() && isLocal(shape)) || mayBeLargeObject(shape));
+                .anyMatch(shape -> (!zone.remark().isEmpty() && isLocal(shape)) || mayBeLargeObject(shape));
     }
 
     private boolean mayBeLargeObject(Shape shape) {
@@ -272,9 +274,8 @@ final class OpenValues {
         for (Member column : Shapes.structOf(source.schema()).members()) {
             String name = column.name();
             Shape own = column.shape();
-            boolean isPresent = twins.containsKey(name);
-            Shape wanted = isPresent ? twins.get(name).shape() : own;
-            if (mayBeLargeObject(own) && is(wanted, Long.class)) {
+            Optional<Shape> wanted = Optional.ofNullable(twins.get(name)).map(Member::shape);
+            if (mayBeLargeObject(own) && is(wanted.orElse(own), Long.class)) {
                 throw new UsageException(
                         "The column " + name + " of " + source.name()
                                 + " has bytes or large objects, and that of its target has numbers."
@@ -283,14 +284,14 @@ final class OpenValues {
                         null);
             }
             // A new column for instants has a zone only in PostgreSQL.
-            boolean getsZone = shifts(wanted) && (isPresent || given.to().startsWith("jdbc:postgresql:"));
-            if (getsZone && (isLocal(own) || hasLocalText(name))) {
-                zone.require(name, source.name());
-                if (!isLocal(own) && !is(elementOf(own), String.class)) {
+            Shape stored = wanted.orElse(own.equals(TIME) ? new Scalar(Instant.class) : own);
+            if (is(elementOf(stored), Instant.class) && (wanted.isPresent() || isPostgres()) && (isLocal(own) || hasLocalText(name))) {
+                zone.require(name, source.name()).ifPresent(assumptions::add);
+                if (given.shiftsTimes() && !isLocal(own) && !is(elementOf(own), String.class)) {
                     throw new UsageException(
                             "The type of " + name + " reads times without a zone as UTC, and not in "
                                     + given.timeZone().orElseThrow()
-                                    + ". Give it the type LocalDateTime, or give --time-zone UTC.",
+                                    + ". Give it the type LocalDateTime, for a table whose column has a zone. To keep UTC, give --time-zone UTC.",
                             null);
                 }
             }

@@ -16,7 +16,6 @@ import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
 import io.rondo.formats.table.Tables.Role;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +36,8 @@ public final class Survey {
 
     /** Gains the zone of the target. */
     private CopyArguments given;
+
+    private TargetZone zone;
 
     private final Optional<Tables> target;
     private final SourceTables source;
@@ -65,14 +66,14 @@ public final class Survey {
      * @param isIdle whether an inbox is empty. Its job is planned all the same, to finish dead runs, but has no true columns.
      * @param position empty unless the copy is a mirror
      * @param assumptions notices on how values are read. They may concern a copy that is right, so a quiet one omits them.
-     * @param zone that of the times without one; empty if it is in doubt
+     * @param zone that of the times without one
      */
     public record Result(
             List<Transfer> transfers,
             boolean isIdle,
             Optional<MirrorPosition> position,
             List<String> assumptions,
-            Optional<ZoneId> zone) {
+            TargetZone zone) {
         /** The arguments for the job, whose tasks do not ask for the zone again. */
         public CopyArguments settled(CopyArguments given) {
             return given.inZone(zone);
@@ -125,7 +126,7 @@ public final class Survey {
         orRefuse("input-unreadable", unreadable, () -> survey.noticesOfSource(transfers))
                 .forEach(Warnings::notice);
         return new Result(
-                transfers, isIdle, survey.mirror.map(Mirror::position), survey.assumptions, survey.given.timeZone());
+                transfers, isIdle, survey.mirror.map(Mirror::position), survey.assumptions, survey.zone);
     }
 
     private boolean isTyped(String path) {
@@ -178,10 +179,10 @@ public final class Survey {
                     null);
         }
         present = target.isPresent() ? target.get().names() : List.of();
-        var zone = TargetZone.of(
+        zone = TargetZone.of(
                 given,
                 tables.stream().map(this::targetOf).filter(present::contains).toList());
-        given = given.inZone(zone.zone());
+        given = given.inZone(zone);
         if (given.mirrors()) {
             mirror = Optional.of(new Mirror(given, hasRejects, spareStages));
         }

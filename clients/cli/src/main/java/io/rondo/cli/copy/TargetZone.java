@@ -4,61 +4,55 @@ import io.rondo.base.error.Finding;
 import io.rondo.base.error.RondoException;
 import io.rondo.formats.table.Tables;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * The zone of the times that have none: that of {@code --time-zone}, or else that of the target's database.
+ * The zone of the times that have none: that of {@code --time-zone} in this copy or an earlier one, or else that of the target's
+ * database.
  *
  * @param zone empty if it is in doubt
- * @param doubt why, and what to do
+ * @param isNamed whether a person has chosen it
+ * @param remark why it is in doubt and what to do, or else a notice; may be empty
  */
-record TargetZone(Optional<ZoneId> zone, String doubt) {
+public record TargetZone(Optional<ZoneId> zone, boolean isNamed, String remark) {
     /** @param existing the copy's tables that the target has */
     static TargetZone of(CopyArguments given, List<String> existing) throws Exception {
         if (!given.hasServer() || given.has("time-zone")) {
-            return new TargetZone(given.timeZone(), "");
+            return new TargetZone(given.timeZone(), given.has("time-zone"), "");
         }
         Tables target = given.target().orElseThrow();
-        Optional<ZoneId> zone = target.timeZone();
-        if (zone.isEmpty()) {
-            return new TargetZone(
-                    zone, "Java knows no zone like the database's. Name one, as with --time-zone Europe/Berlin.");
+        Optional<ZoneId> own = target.timeZone();
+        Map<String, Optional<ZoneId>> bound = existing.isEmpty() ? Map.of() : target.timeZonesOf(existing, own);
+        Set<Optional<ZoneId>> zones = bound.isEmpty() ? Set.of(own) : Set.copyOf(bound.values());
+        Optional<ZoneId> zone = zones.size() == 1 ? zones.iterator().next() : Optional.empty();
+        if (zone.isPresent()) {
+            return zone.equals(own)
+                    ? new TargetZone(zone, false, "")
+                    : new TargetZone(
+                            zone, true, "They are taken in " + zone.get() + ", as --time-zone said in an earlier copy.");
+        } else if (!zones.contains(Optional.empty())) {
+            return inDoubt("The target's tables were loaded in different zones. Name one with --time-zone, or copy them apart.");
+        } else if (own.isEmpty()) {
+            return inDoubt("Java knows no zone like the database's. Name one, as with --time-zone Europe/Berlin.");
         }
-        // A ledger shows only the first table of each job, so one table stands for all.
-        for (String table : zone.get().equals(ZoneOffset.UTC) ? List.<String>of() : existing) {
-            if (target.wasLoadedInUtc(table) && hasRows(target, existing)) {
-                return new TargetZone(
-                        Optional.empty(),
-                        "An earlier release of Rondo has loaded " + table + ", and took such times as UTC."
-                                + " To go on so, give --time-zone UTC in each run. To go on in the database's zone, correct the"
-                                + " old rows if they need it, and give --time-zone " + zone.get() + " once.");
-            }
-        }
-        return new TargetZone(zone, "");
+        return inDoubt("An earlier release of Rondo has written to this database, and took such times as UTC."
+                + " To go on so, give --time-zone UTC once. To go on in the database's zone, correct the"
+                + " old rows if they need it, and give --time-zone " + own.get() + " once.");
     }
 
-    /** A table that the user may not read is taken to have rows. */
-    private static boolean hasRows(Tables target, List<String> names) {
-        try {
-            for (var table : target.describe(names)) {
-                if (Survey.hasRows(target, table)) {
-                    return true;
-                }
-            }
-            return false;
-        } catch (Exception unreadable) {
-            return true;
-        }
+    private static TargetZone inDoubt(String why) {
+        return new TargetZone(Optional.empty(), false, why);
     }
 
-    /** For a column whose times have no zone, and get one. */
-    void require(String column, String table) {
+    /** For a column whose times have no zone, and get one. Returns a notice, if there is one. */
+    Optional<String> require(String column, String table) {
+        String text = "The times in " + column + " of " + table + " have no zone. " + remark;
         if (zone.isEmpty()) {
-            throw RondoException.user(
-                    Finding.ZONE_AMBIGUOUS.code(),
-                    "The times in " + column + " of " + table + " have no zone. " + doubt);
+            throw RondoException.user(Finding.ZONE_AMBIGUOUS.code(), text);
         }
+        return Optional.of(text).filter(any -> !remark.isEmpty());
     }
 }

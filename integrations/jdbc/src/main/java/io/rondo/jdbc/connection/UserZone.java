@@ -46,15 +46,18 @@ public final class UserZone {
     }
 
     private Optional<ZoneId> find(String name) throws SQLException {
+        List<String> names = ZoneId.getAvailableZoneIds().stream()
+                .filter(id -> id.contains("/")) // --time-zone takes no others
+                .sorted()
+                .toList();
+        for (String id : names) {
+            if (id.equalsIgnoreCase(name) && agrees(ZoneId.of(id))) {
+                return Optional.of(ZoneId.of(id).normalized());
+            }
+        }
         List<Integer> offsets = session.dialect().offsetsAt(session, PROBES);
         if (Set.copyOf(offsets).size() == 1) {
             return Optional.of(ZoneOffset.ofTotalSeconds(offsets.get(0)));
-        }
-        List<String> names = ZoneId.getAvailableZoneIds().stream().sorted().toList();
-        for (String id : names) {
-            if (id.contains("/") && id.equalsIgnoreCase(name) && agrees(ZoneId.of(id))) {
-                return Optional.of(ZoneId.of(id));
-            }
         }
         Set<Object> tried = new HashSet<>();
         for (ZoneId zone : names.stream()
@@ -64,7 +67,7 @@ public final class UserZone {
                         zone -> misses(zone, PROBES, offsets).count()))
                 .toList()) {
             if (tried.add(changes(zone)) && agrees(zone)) {
-                return Optional.of(zone);
+                return Optional.of(zone.normalized());
             }
         }
         return Optional.empty();

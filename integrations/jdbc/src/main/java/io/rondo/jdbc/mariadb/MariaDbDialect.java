@@ -166,6 +166,11 @@ public final class MariaDbDialect implements Writing, Reading.Provider {
     }
 
     @Override
+    public Optional<String> instantType() {
+        return Optional.of("timestamp(6)");
+    }
+
+    @Override
     public List<Integer> offsetsAt(Session session, List<Instant> times) throws SQLException {
         String all = IntStream.range(0, times.size())
                 .mapToObj(i -> "SELECT " + i + " AS n, TIMESTAMP('1970-01-01') + INTERVAL "

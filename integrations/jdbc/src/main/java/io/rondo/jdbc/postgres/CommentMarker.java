@@ -17,8 +17,7 @@ final class CommentMarker extends Marker {
     private static final String NOW = "extract(epoch FROM now())::bigint";
 
     static final String UNENDED = of(Field.ENDED) + " IS NULL AND " + of(Field.STATE) + " <> '" + NOTE + "'";
-    static final String EARLIER = of(Field.ENDED) + " IS NOT NULL AND " + of(Field.RECEIPTS) + " IS NULL AND "
-            + of(Field.STATE) + " = '" + PUBLISHED + "'";
+    static final String EARLIER = earlier(of(Field.STATE), of(Field.RECEIPTS));
 
     private final PostgresServer server;
     private final List<String> targets;
@@ -81,18 +80,21 @@ final class CommentMarker extends Marker {
 
     @Override
     public void end() throws SQLException {
-        setReceipts(List.of(END));
+        setReceipts(List.of());
         server.run(statement(Field.ENDED, Long.toString(server.number("SELECT " + NOW))));
     }
 
     @Override
     public void removeOld() throws SQLException {
-        List<List<String>> views = server.rows("SELECT oid::regclass, col_description(oid, "
-                + (Field.ENDED.ordinal() + 1) + "), " + NOW + " FROM pg_class WHERE relkind = 'v'"
-                + " AND relname ~ '^rondo_[0-9a-f]{32}_commit$' AND " + server.schemas.isAtHand(targets)
-                + " AND pg_has_role(relowner, 'USAGE') AND NOT (" + EARLIER + ")");
+        String ended = " FROM pg_class WHERE relkind = 'v' AND relname ~ '^rondo_[0-9a-f]{32}_commit$' AND "
+                + server.schemas.isAtHand(targets) + " AND pg_has_role(relowner, 'USAGE') AND " + of(Field.ENDED)
+                + " IS NOT NULL";
+        String newestEarlier =
+                "SELECT oid" + ended + " AND " + EARLIER + " ORDER BY " + of(Field.ENDED) + " DESC, oid LIMIT 1";
+        List<List<String>> views = server.rows("SELECT oid::regclass, " + of(Field.ENDED) + ", " + NOW + ended
+                + " AND oid NOT IN (" + newestEarlier + ")");
         for (List<String> old : views) {
-            if (old.get(1) != null && Long.parseLong(old.get(1)) < Long.parseLong(old.get(2)) - WEEK_SECONDS) {
+            if (Long.parseLong(old.get(1)) < Long.parseLong(old.get(2)) - WEEK_SECONDS) {
                 server.run("DROP VIEW IF EXISTS " + old.get(0));
             }
         }

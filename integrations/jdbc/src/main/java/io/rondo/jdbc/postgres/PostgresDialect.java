@@ -156,6 +156,11 @@ public final class PostgresDialect implements Writing, Reading.Provider {
     }
 
     @Override
+    public Optional<String> instantType() {
+        return Optional.of("timestamp with time zone");
+    }
+
+    @Override
     public List<Integer> offsetsAt(Session session, List<Instant> times) throws SQLException {
         return PostgresZones.offsetsAt(session, times);
     }

@@ -519,10 +519,9 @@ final class PostgresServer extends Server {
     }
 
     @Override
-    public List<List<String>> earlierMarkers(List<String> targets) throws SQLException {
-        List<List<String>> markers = new ArrayList<>(super.earlierMarkers(targets));
-        markers.addAll(CommentMarker.where(CommentMarker.EARLIER, this, targets));
-        return markers;
+    public boolean hasEarlierMarker(List<String> targets) throws SQLException {
+        return super.hasEarlierMarker(targets)
+                || !CommentMarker.where(CommentMarker.EARLIER, this, targets).isEmpty();
     }
 
     @Override

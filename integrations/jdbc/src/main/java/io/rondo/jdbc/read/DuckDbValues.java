@@ -1,4 +1,5 @@
 package io.rondo.jdbc.read;
+import java.util.regex.Pattern;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -10,10 +11,11 @@ import java.util.Optional;
  * infinity, and prints nested values without quotes.
  */
 final class DuckDbValues extends StandardValues {
-    private static final String PLAIN_DATE = "\\d{4}-\\d\\d-\\d\\d(?!.*BC).*";
+    private static final Pattern PLAIN_DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d(?!.*BC).*");
+    private static final Pattern NESTED = Pattern.compile("(?s)(STRUCT|MAP|UNION)\\(.*|(DATE|TIME|INTERVAL).*]");
 
     private static boolean isNested(SourceColumn column) {
-        return column.typeName().matches("(?s)(STRUCT|MAP|UNION)\\(.*|(DATE|TIME|INTERVAL).*]");
+        return NESTED.matcher(column.typeName()).matches();
     }
 
     private static boolean isText(SourceColumn column) {
@@ -36,11 +38,11 @@ final class DuckDbValues extends StandardValues {
             return super.fetch(column, row, index);
         }
         String text = row.getString(index);
-        return text != null && text.matches(PLAIN_DATE) ? text.replace(' ', 'T') : text;
+        return text != null && PLAIN_DATE.matcher(text).matches() ? text.replace(' ', 'T') : text;
     }
 
     @Override
     protected Optional<String> boundOfText(SourceColumn column, String text) {
-        return column.hasDate() && !text.matches(PLAIN_DATE) ? Optional.empty() : super.boundOfText(column, text);
+        return column.hasDate() && !PLAIN_DATE.matcher(text).matches() ? Optional.empty() : super.boundOfText(column, text);
     }
 }

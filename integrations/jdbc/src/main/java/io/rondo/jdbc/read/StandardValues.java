@@ -1,4 +1,6 @@
 package io.rondo.jdbc.read;
+import java.util.regex.Pattern;
+import java.util.Set;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.executed.connector.Connectors;
@@ -19,8 +21,11 @@ import java.util.UUID;
 
 /** The values of a database without a dialect of its own. An array comes as JSON. */
 class StandardValues extends RawValues {
+    private static final Pattern NESTED = Pattern.compile("(?s)(ROW|MAP)\\(.*");
+    private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
+
     static boolean isUuid(String typeName) {
-        return typeName.matches("(?i)uuid|uniqueidentifier");
+        return typeName.equalsIgnoreCase("uuid") || typeName.equalsIgnoreCase("uniqueidentifier");
     }
 
     @Override
@@ -31,7 +36,7 @@ class StandardValues extends RawValues {
         } else if (column.jdbcType() == Types.ARRAY) {
             Array array = row.getArray(index);
             return array == null ? null : json(array, column);
-        } else if (column.jdbcType() == Types.STRUCT || column.typeName().matches("(?s)(ROW|MAP)\\(.*")) {
+        } else if (column.jdbcType() == Types.STRUCT || NESTED.matcher(column.typeName()).matches()) {
             throw unreadable(column);
         }
         return super.fetch(column, row, index);
@@ -49,7 +54,7 @@ class StandardValues extends RawValues {
             return all.toString();
         } else if (value == null
                 || value instanceof Boolean
-                || (value instanceof Number && !value.toString().matches("NaN|-?Infinity"))) {
+                || (value instanceof Number && !NOT_FINITE.contains(value.toString()))) {
             return String.valueOf(value);
         } else if (value instanceof String
                 || value instanceof Number

@@ -70,6 +70,10 @@ public final class ExactTimes {
         return column.name().equals("timestamp") || column.name().equals("timestamp with time zone");
     }
 
+    static boolean isZonedRange(SqlType column) {
+        return column.name().startsWith("tstz");
+    }
+
     /** Parses a text. One that only a server may read stays as it is, unless the server would guess the order of day and month. */
     static Object parsed(Object value) {
         return value instanceof String text ? parseAnyForm(text) : value;

@@ -19,9 +19,10 @@ import java.util.function.UnaryOperator;
  *
  * @param zone that of the times without one, in columns that have zones; empty if it is in doubt
  * @param ofFiles whether a text such as {@code \x01ff} stands for bytes in a binary column
+ * @param note what {@link TableZones} keeps of the zone; empty for nothing
  */
-public record Loading(Optional<ZoneId> zone, boolean ofFiles) {
-    public static final Loading USUAL = new Loading(Optional.of(ZoneOffset.UTC), false);
+public record Loading(Optional<ZoneId> zone, boolean ofFiles, String note) {
+    public static final Loading USUAL = new Loading(Optional.of(ZoneOffset.UTC), false, "");
 
     UnaryOperator<Object> encoder(
             Server server, String table, StagingTable.Column column, ColumnType component, ServerTimes.Reader read)
@@ -36,7 +37,7 @@ public record Loading(Optional<ZoneId> zone, boolean ofFiles) {
             return encoder;
         }
         boolean isText = scalar.javaClass() == String.class;
-        boolean isRange = type.name().startsWith("tstz");
+        boolean isRange = ExactTimes.isZonedRange(type);
         var times = new LocalTimes(
                 Writing.of(server.session.dialect()), ExactTimes.isZoned(type) || isRange ? zone : USUAL.zone, read);
         UnaryOperator<Object> meaning;

@@ -1,6 +1,7 @@
 package io.rondo.jdbc.write;
-
 import io.rondo.formats.row.BadValue;
+import io.rondo.engine.executed.connector.Connectors;
+
 import io.rondo.formats.row.Losses;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -16,7 +17,7 @@ import java.util.regex.Pattern;
 /**
  * Gives a zone to the times that have none. Sessions stay in UTC, so the server cannot do that.
  *
- * @param zone empty if it is in doubt, which makes such a time a bad value
+ * @param zone empty if it is in doubt, which makes such a time fail the job
  */
 public record LocalTimes(Writing dialect, Optional<ZoneId> zone, ServerTimes.Reader server) {
     private static final Set<Object> INFINITE =
@@ -60,10 +61,13 @@ public record LocalTimes(Writing dialect, Optional<ZoneId> zone, ServerTimes.Rea
     }
 
     private ZonedDateTime inZone(LocalDateTime time) {
-        return dialect.inZone(
-                time,
-                zone.orElseThrow(
-                        () -> new BadValue(time + " has no zone, and the table's is in doubt. Give --time-zone")),
-                server);
+        if (zone.isEmpty()) {
+            Connectors.refuse(
+                    "zone-ambiguous",
+                    "Some times have no zone, and that of their table is in doubt. Releases before 0.8.0 took such times as UTC."
+                            + " Name the zone once, with --time-zone.");
+            throw new BadValue(time + " has no zone, and the table's is in doubt. Give --time-zone");
+        }
+        return dialect.inZone(time, zone.get(), server);
     }
 }

@@ -36,8 +36,8 @@ public abstract class Marker {
 
     public static final String NOTE = "note";
 
-    /** Takes the place of the receipts when a job ends. See {@link EarlierLoads}. */
-    public static final String END = "end";
+    /** A line among the receipts from the reservation on, and the only one after the end. See {@link TableZones}. */
+    public static final String CURRENT = "since 0.8.0";
 
     /** Their names in lower case are those of columns. */
     public enum Field {
@@ -116,6 +116,16 @@ public abstract class Marker {
     public List<String> receipts() throws SQLException {
         String lines = get(Field.RECEIPTS);
         return lines == null ? List.of() : lines.lines().toList();
+    }
+
+    /** The line {@link #CURRENT}, unless an earlier release has reserved the job. */
+    List<String> release() throws SQLException {
+        return receipts().stream().filter(CURRENT::equals).toList();
+    }
+
+    /** The condition for the markers of jobs that an earlier release has reserved, and that have published. */
+    public static String earlier(String state, String receipts) {
+        return state + " = '" + PUBLISHED + "' AND COALESCE(" + receipts + ", '') NOT LIKE '%" + CURRENT + "%'";
     }
 
     public void requireNoLaterCall(long call) throws SQLException {

@@ -425,9 +425,10 @@ public abstract class Server implements AutoCloseable {
         return TableMarker.where(TableMarker.UNENDED, this, targets);
     }
 
-    /** The same for the {@link EarlierLoads}. */
-    public List<List<String>> earlierMarkers(List<String> targets) throws SQLException {
-        return TableMarker.where(TableMarker.EARLIER, this, targets);
+    /** Whether a release before 0.8.0 has published rows here. */
+    public boolean hasEarlierMarker(List<String> targets) throws SQLException {
+        return !TableMarker.where(Marker.earlier("state", markerSyntax().receipts()) + " LIMIT 1", this, targets)
+                .isEmpty();
     }
 
     public abstract TableMarker.Syntax markerSyntax();

@@ -113,7 +113,9 @@ public final class TableCommitter implements ReplacingCommitter, ClaimingCommitt
             server.takeOver(marker, call);
             server.transaction(() -> {
                 marker.hold(call);
-                marker.setReceipts(MarkedCommit.lines(server, tables, claim));
+                List<String> lines = new ArrayList<>(MarkedCommit.lines(server, tables, claim));
+                lines.add(Marker.CURRENT);
+                marker.setReceipts(lines);
                 for (StagingTable table : tables) {
                     table.create(server);
                 }
@@ -136,6 +138,7 @@ public final class TableCommitter implements ReplacingCommitter, ClaimingCommitt
             server.takeOver(marker, call);
             List<String> stored = new ArrayList<>(written);
             stored.addAll(MarkedCommit.lines(server, tables, MarkedCommit.claimIn(marker.receipts())));
+            stored.addAll(marker.release());
             if (began.isPresent()) {
                 stored.add(Replacements.line(server, began.get()));
             }
@@ -380,7 +383,7 @@ public final class TableCommitter implements ReplacingCommitter, ClaimingCommitt
                     }
                 }
                 for (StagingTable table : tables) {
-                    new EarlierLoads(server, database).settle(table);
+                    new TableZones(server).settle(table);
                 }
             }
             List<String> kept = new ArrayList<>();
@@ -389,7 +392,13 @@ public final class TableCommitter implements ReplacingCommitter, ClaimingCommitt
                     kept.add(table.name());
                 }
             }
-            server.transaction(marker::end);
+            server.transaction(() -> {
+                List<String> release = marker.release();
+                marker.end();
+                if (!release.isEmpty()) {
+                    marker.setReceipts(release);
+                }
+            });
             if (marker.get(Marker.Field.ENDED) == null) {
                 throw new SQLException("The marker " + marker.id + " does not show the job's end.");
             }

@@ -12,9 +12,6 @@ public final class TableMarker extends Marker {
 
     static final String UNENDED = "ended IS NULL AND state <> '" + NOTE + "'";
 
-    /** See {@link EarlierLoads}. */
-    static final String EARLIER = "ended IS NOT NULL AND receipts IS NULL AND state = '" + PUBLISHED + "'";
-
     /**
      * @param unlessPresent what ends an insert that another transaction may have made
      * @param forUpdate what ends a query that locks its row; empty if transactions exclude each other
@@ -130,19 +127,17 @@ public final class TableMarker extends Marker {
 
     @Override
     public void end() throws SQLException {
-        session.execute(
-                "UPDATE " + table + " SET ended = CURRENT_TIMESTAMP, receipts = " + syntax.toReceipts()
-                        + " WHERE id = ?",
-                END,
-                id);
+        session.execute("UPDATE " + table + " SET ended = CURRENT_TIMESTAMP, receipts = NULL WHERE id = ?", id);
     }
 
     /** One by one, since a search that deletes would wait for the rows of jobs that are committing. */
     @Override
     public void removeOld() throws SQLException {
         String weekAgo = syntax.weekAgo();
-        for (String old : session.texts(
-                "SELECT id FROM " + table + " WHERE ended < " + weekAgo + " AND NOT (" + EARLIER + ") LIMIT 100")) {
+        String newestEarlier = "SELECT id FROM " + table + " WHERE ended IS NOT NULL AND "
+                + earlier("state", syntax.receipts()) + " ORDER BY ended DESC, id LIMIT 1";
+        for (String old : session.texts("SELECT id FROM " + table + " WHERE ended < " + weekAgo
+                + " AND id <> COALESCE((" + newestEarlier + "), '') LIMIT 100")) {
             session.execute("DELETE FROM " + table + " WHERE id = ? AND ended < " + weekAgo, old);
         }
     }

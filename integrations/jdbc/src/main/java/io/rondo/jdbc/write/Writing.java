@@ -43,6 +43,11 @@ public interface Writing extends Dialect {
         return false;
     }
 
+    /** The type of a column whose times have a zone. */
+    default Optional<String> instantType() {
+        return Optional.empty();
+    }
+
     /** What the database's own loader makes of a time without a zone, also in the hours of a clock change. */
     default ZonedDateTime inZone(LocalDateTime time, ZoneId zone, ServerTimes.Reader server) {
         return time.atZone(zone).withLaterOffsetAtOverlap();

@@ -124,7 +124,7 @@ public final class ScalarType implements ColumnType {
                         .parser(
                                 javaClass,
                                 kind == Kind.BYTES
-                                        ? TargetForm.ofBytes(column.pattern().equals(TargetForm.HEX_BYTES))
+                                        ? TargetForm.ofBytes(column.pattern())
                                         : usual)
                 : strict ? DeclaredForms.withoutCodes(javaClass, usual) : usual;
         TextParser patterned = pattern.isEmpty() ? checked : DeclaredForms.withPattern(javaClass, pattern, checked);

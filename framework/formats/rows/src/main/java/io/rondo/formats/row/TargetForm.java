@@ -26,11 +26,21 @@ public record TargetForm(boolean asInSql, boolean infinite) {
     /** In the place of a String's pattern: the text is a time, which a database's sink reads. */
     public static final String TIME = "<target time>";
 
-    /** In the place of a pattern of bytes: the text is Base64, or like {@code \x01ff} or {@code 0x01ff}. Base64 comes first. */
-    public static final String BYTES = "<target bytes>";
+    /** In the place of a pattern of bytes: the text is Base64, or like {@code \x01ff} or {@code 0x01ff}, and cannot be both. */
+    private static final String BYTES = "<target bytes>";
 
-    /** The same, but {@code 0x01} is one byte and not Base64. */
-    public static final String HEX_BYTES = "<target hex>";
+    /** The same, but {@code 0x01} is one byte. */
+    private static final String HEX_BYTES = "<target hex>";
+
+    /** The same, but what can be Base64 is that. */
+    private static final String BASE64_BYTES = "<target base64>";
+
+    private static final Pattern MARKED_HEX = Pattern.compile("[0\\\\]x\\p{XDigit}*");
+    private static final Pattern BARE_HEX = Pattern.compile("\\p{XDigit}+");
+    private static final Pattern NULL = Pattern.compile("(?i:null)|\\\\N");
+
+    /** Base64 hardly ever makes so many hexadecimal digits, apart from the AAA of leading zeros. */
+    private static final int TELLING_DIGITS = 8;
 
     private static final String START = "<target";
     private static final Pattern FRACTION_OR_GROUP = Pattern.compile("[+-]?\\d+,\\d{3}");
@@ -89,15 +99,51 @@ public record TargetForm(boolean asInSql, boolean infinite) {
         };
     }
 
+    /** The pattern for a column of bytes with this sample; empty if that has only hexadecimal digits. */
+    public static Optional<String> ofBytesLike(List<String> sample) {
+        List<String> texts = sample.stream()
+                .filter(text -> !text.isEmpty() && !NULL.matcher(text).matches())
+                .toList();
+        if (texts.isEmpty()) {
+            return Optional.of(BYTES);
+        } else if (texts.stream().allMatch(MARKED_HEX.asMatchPredicate())) {
+            return Optional.of(HEX_BYTES);
+        } else if (texts.stream().allMatch(BARE_HEX.asMatchPredicate())
+                && texts.stream().mapToInt(TargetForm::hexDigits).sum() >= TELLING_DIGITS) {
+            return Optional.empty();
+        }
+        long likeHex = texts.stream()
+                .filter(text -> MARKED_HEX.matcher(text).matches() || hexDigits(text) >= TELLING_DIGITS)
+                .count();
+        return Optional.of(
+                2 * likeHex < texts.size() && texts.stream().allMatch(text -> base64(text).isPresent())
+                        ? BASE64_BYTES
+                        : BYTES);
+    }
+
+    private static int hexDigits(String text) {
+        return BARE_HEX.matcher(text).matches() && !text.startsWith("AAA") ? text.length() : 0;
+    }
+
     /** Base64 counts only as an encoder writes it, so that few other texts pass for it. */
-    static TextParser ofBytes(boolean hexFirst) {
+    static TextParser ofBytes(String pattern) {
         return (text, style) -> {
             if (text.equals("0x")) { // MariaDB's client prints both so
                 throw UnfitText.withOptions(
                         "may be null or no bytes. Write \\x for none, or give -D rondo.csv=null=0x");
+            } else if (NULL.matcher(text).matches()) {
+                throw UnfitText.withOptions("may mean null. If so, give -D 'rondo.csv=null=" + text
+                        + "'. For Base64, give --type 'COLUMN=byte[]'");
             }
             Optional<byte[]> hex = StoredValues.hex(text.startsWith("0x") ? "\\" + text.substring(1) : text);
-            return (hexFirst ? hex.or(() -> base64(text)) : base64(text).or(() -> hex))
+            Optional<byte[]> base64 = hex.isPresent() && pattern.equals(HEX_BYTES) ? Optional.empty() : base64(text);
+            if (base64.isPresent()
+                    && !pattern.equals(BASE64_BYTES)
+                    && (hex.isPresent() || BARE_HEX.matcher(text).matches())) {
+                throw UnfitText.withOptions("may be hexadecimal digits or Base64. Write digits like \\x01ff."
+                        + " For Base64, give --type 'COLUMN=byte[]'");
+            }
+            return base64.or(() -> hex)
                     .orElseThrow(
                             () -> UnfitText.withOptions(
                                     "is neither Base64 nor like \\x01ff or 0x01ff. To store the text itself, give --type COLUMN=String"));

@@ -69,9 +69,9 @@ public interface Tables {
         return this;
     }
 
-    /** As {@link #loading}, but a time without a zone is a bad value for a column with a zone. */
+    /** As {@link #loading}, for a zone that nobody has named. If it is empty, a time that needs it fails the job. */
     @Internal
-    default Tables loadingWithoutZone(boolean ofFiles) {
+    default Tables loadingAsFound(Optional<ZoneId> zone, boolean ofFiles) {
         return this;
     }
 
@@ -81,10 +81,20 @@ public interface Tables {
         return Optional.of(ZoneOffset.UTC);
     }
 
-    /** Whether a release that took times without a zone as UTC has loaded this table, and none since in the {@link #timeZone}. */
+    /**
+     * The zones to which earlier copies have bound some of these tables, by their SQL; empty where that is in doubt.
+     *
+     * @param own the {@link #timeZone}
+     */
     @Internal
-    default boolean wasLoadedInUtc(String table) throws Exception {
-        return false;
+    default Map<String, Optional<ZoneId>> timeZonesOf(List<String> tables, Optional<ZoneId> own) throws Exception {
+        return Map.of();
+    }
+
+    /** The declared type of a column with a zone, for times that are passed on as text. */
+    @Internal
+    default Optional<String> instantType() {
+        return Optional.empty();
     }
 
     /** Whether one of the texts is a time that the database reads, and Rondo does not. */
