@@ -1,5 +1,4 @@
 package io.rondo.jdbc;
-import io.rondo.jdbc.write.TableZones;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Sink;
@@ -23,6 +22,7 @@ import io.rondo.jdbc.write.DeclaredTypes;
 import io.rondo.jdbc.write.LoadRules;
 import io.rondo.jdbc.write.Loading;
 import io.rondo.jdbc.write.Server;
+import io.rondo.jdbc.write.TableZones;
 import io.rondo.jdbc.write.Writing;
 import java.lang.ref.Reference;
 import java.sql.SQLException;
@@ -212,7 +212,8 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema, Loading
 
     @Override
     public Map<String, Optional<ZoneId>> timeZonesOf(List<String> tables, Optional<ZoneId> own) throws Exception {
-        return new TargetColumns(database).zonesOf(tables.stream().map(this::sql).toList(), own);
+        return new TargetColumns(database)
+                .zonesOf(tables.stream().map(this::sql).toList(), own);
     }
 
     @Override

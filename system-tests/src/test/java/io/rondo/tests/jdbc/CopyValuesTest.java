@@ -158,8 +158,7 @@ class CopyValuesTest extends CopyCommands {
         try {
             load(0, "sold\n2024-05-01 12:00\n", into(kind, "unfilled") + " --append");
             load(0, "sold\n2024-05-02 12:00\n", into(kind, "unfilled") + " --append");
-            assertEquals(
-                    List.of("1"), rows(kind, "SELECT count(*) FROM rondo_commits WHERE ended < '2024-06-01'"));
+            assertEquals(List.of("1"), rows(kind, "SELECT count(*) FROM rondo_commits WHERE ended < '2024-06-01'"));
             load(0, "sold\n2024-05-02 10:00Z\n", into);
             String local = "sold\n2024-05-03 10:00\n";
             String advice = "--time-zone " + (postgres ? "Europe/Berlin" : "+02:00");
@@ -182,7 +181,9 @@ class CopyValuesTest extends CopyCommands {
             sql(kind, postgres ? "ALTER ROLE etl RESET timezone" : "SET GLOBAL time_zone = '+00:00'");
             sql(kind, "DELETE FROM rondo_commits WHERE ended < '2024-06-01'");
         }
-        assertThat(rows(kind, "SELECT sold FROM earlier UNION ALL SELECT sold FROM unfilled")).hasSize(8).allMatch(time -> time.contains(" 10:00:00"));
+        assertThat(rows(kind, "SELECT sold FROM earlier UNION ALL SELECT sold FROM unfilled"))
+                .hasSize(8)
+                .allMatch(time -> time.contains(" 10:00:00"));
     }
 
     @ParameterizedTest
@@ -376,7 +377,8 @@ class CopyValuesTest extends CopyCommands {
 
         load(0, "id,hash\n1,0x01\n2,0x01ff\n", into);
         assertEquals(List.of("01", "01ff"), rows(kind, hex));
-        assertThat(failure(load(2, "id,hash\n1,0x01\n2,0x01ff\n3,Af8C\n", into))).contains("digits or Base64");
+        assertThat(failure(load(2, "id,hash\n1,0x01\n2,0x01ff\n3,Af8C\n", into)))
+                .contains("digits or Base64");
         assertThat(failure(load(2, "id,hash\n1,hello\n", into))).contains("neither Base64", "COLUMN=String");
         assertThat(failure(load(2, "id,hash\n1,0123456789abcdef\n", into))).contains("hexadecimal digits or Base64");
 
@@ -601,14 +603,20 @@ class CopyValuesTest extends CopyCommands {
         String hex = "SELECT lower(hex(hash)) FROM sums ORDER BY id";
         String md5 = "900150983cd24fb0d6963f7d28e17f72";
         for (String digits : List.of(md5, "cafe1234", "001a2b3c4d5e")) {
-            assertThat(failure(load(2, "id,hash\n1," + digits + "\n2,NULL\n", into))).contains("digits or Base64");
+            assertThat(failure(load(2, "id,hash\n1," + digits + "\n2,NULL\n", into)))
+                    .contains("digits or Base64");
         }
         String marked = "id,hash\n1,0x01ff02\n2,NULL\n";
         assertThat(failure(load(2, marked, into))).contains("rondo.csv=null=NULL");
-        assertEquals(1, load(0, marked, into + " --rejects @bad").path("rejects").asInt());
+        assertEquals(
+                1, load(0, marked, into + " --rejects @bad").path("rejects").asInt());
         assertEquals(List.of("01ff02"), rows(Kind.SQLITE, hex));
         String late = "id,hash\n1,\n2," + md5 + "\n3,0x01ff02\n4,NULL\n5,dGVzdA==\n";
-        assertEquals(3, load(0, late, into + " --sample 1 --rejects @late").path("rejects").asInt());
+        assertEquals(
+                3,
+                load(0, late, into + " --sample 1 --rejects @late")
+                        .path("rejects")
+                        .asInt());
         load(0, "id,hash\n1,AAAA\n2,1234\n", into);
         assertEquals(List.of("000000", "d76df8"), rows(Kind.SQLITE, hex));
     }
@@ -625,7 +633,9 @@ class CopyValuesTest extends CopyCommands {
         } finally {
             sql(Kind.POSTGRES, "ALTER ROLE etl RESET timezone");
         }
-        assertThat(rows(Kind.POSTGRES, "SELECT at FROM declared")).hasSize(3).allMatch(at -> at.endsWith(" 10:00:00+00"));
+        assertThat(rows(Kind.POSTGRES, "SELECT at FROM declared"))
+                .hasSize(3)
+                .allMatch(at -> at.endsWith(" 10:00:00+00"));
     }
 
     @Test
@@ -634,8 +644,10 @@ class CopyValuesTest extends CopyCommands {
                 CREATE TABLE ticks (at timestamp PRIMARY KEY);
                 INSERT INTO ticks VALUES ('2024-05-01');
                 CREATE TABLE zoned_ticks (at timestamptz PRIMARY KEY)""");
-        copy(0, databases.url(Kind.POSTGRES) + " --tables ticks " + into(Kind.POSTGRES, "zoned_ticks")
-                + " --incremental @position --time-zone Europe/Berlin");
+        copy(
+                0,
+                databases.url(Kind.POSTGRES) + " --tables ticks " + into(Kind.POSTGRES, "zoned_ticks")
+                        + " --incremental @position --time-zone Europe/Berlin");
         assertSaid("Each run replaces all rows of zoned_ticks");
     }
 }

@@ -372,6 +372,7 @@ class JdbcTest {
         publish(4, "2");
         clean(5, "2");
         assertEquals(List.of("7"), sql("SELECT id FROM sales"));
+        assertEquals(List.of("job"), sql("SELECT job FROM rondo_commits WHERE receipts IS NULL"));
     }
 
     private void reserve(long call) throws Exception {
@@ -520,5 +521,16 @@ class JdbcTest {
         reserve(1);
         clean(2, null);
         assertEquals(List.of("job"), sql("SELECT job FROM rondo_commits"));
+    }
+
+    @Test
+    void onlyTheNewestMarkerOfAnEarlierReleaseStays() throws Exception {
+        LocalJobRunner.run(copy("out"));
+        sql("INSERT INTO rondo_commits (id, job, state, latest_call, ended) VALUES"
+                + " ('a', 'older', 'published', 1, '2024-01-01'), ('b', 'newest', 'published', 1, '2024-02-01');"
+                + " UPDATE rondo_commits SET ended = ended - interval '8 days'");
+        reserve(1);
+        clean(2, null);
+        assertEquals(List.of("job", "newest"), sql("SELECT job FROM rondo_commits ORDER BY job"));
     }
 }

@@ -135,9 +135,7 @@ final class OpenValues {
         }
         Shape element = guess instanceof Shape.ListOf list ? list.element() : guess;
         boolean isArray = wanted.map(Shape.ListOf.class::isInstance)
-                .orElse(element instanceof Scalar
-                        && !element.equals(DOCUMENT)
-                        && isPostgres());
+                .orElse(element instanceof Scalar && !element.equals(DOCUMENT) && isPostgres());
         if (!isArray) {
             return Optional.of(DOCUMENT);
         } else if (element instanceof Scalar
@@ -243,13 +241,15 @@ final class OpenValues {
 
     /** Empty for the text of an array as PostgreSQL prints it, which the server reads. */
     private Optional<Shape> asBytes(String name, Shape guess, Shape wanted) {
-        String form = TargetForm.ofBytesLike(elementsOf(name).map(Object::toString).toList())
+        String form = TargetForm.ofBytesLike(
+                        elementsOf(name).map(Object::toString).toList())
                 .orElseThrow(() -> new UsageException(
                         "The values of " + name
                                 + " may be hexadecimal digits or Base64, and their column is binary. For digits,"
                                 + " write \\x before each value. For Base64, give --type "
                                 + ShellWords.quoted(name + "=byte[]")
-                                + ". To store the text itself, give --type " + ShellWords.quoted(name + "=String") + ".",
+                                + ". To store the text itself, give --type " + ShellWords.quoted(name + "=String")
+                                + ".",
                         null));
         Shape bytes = new Scalar(byte[].class, form, 0, 0);
         if (wanted instanceof Scalar) {
@@ -285,7 +285,9 @@ final class OpenValues {
             }
             // A new column for instants has a zone only in PostgreSQL.
             Shape stored = wanted.orElse(own.equals(TIME) ? new Scalar(Instant.class) : own);
-            if (is(elementOf(stored), Instant.class) && (wanted.isPresent() || isPostgres()) && (isLocal(own) || hasLocalText(name))) {
+            if (is(elementOf(stored), Instant.class)
+                    && (wanted.isPresent() || isPostgres())
+                    && (isLocal(own) || hasLocalText(name))) {
                 zone.require(name, source.name()).ifPresent(assumptions::add);
                 if (given.shiftsTimes() && !isLocal(own) && !is(elementOf(own), String.class)) {
                     throw new UsageException(

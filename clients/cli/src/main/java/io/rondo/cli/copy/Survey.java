@@ -125,8 +125,7 @@ public final class Survey {
         notes.forEach(note -> source.tell(note, survey::isTyped));
         orRefuse("input-unreadable", unreadable, () -> survey.noticesOfSource(transfers))
                 .forEach(Warnings::notice);
-        return new Result(
-                transfers, isIdle, survey.mirror.map(Mirror::position), survey.assumptions, survey.zone);
+        return new Result(transfers, isIdle, survey.mirror.map(Mirror::position), survey.assumptions, survey.zone);
     }
 
     private boolean isTyped(String path) {

@@ -32,9 +32,12 @@ public record TargetZone(Optional<ZoneId> zone, boolean isNamed, String remark) 
             return zone.equals(own)
                     ? new TargetZone(zone, false, "")
                     : new TargetZone(
-                            zone, true, "They are taken in " + zone.get() + ", as --time-zone said in an earlier copy.");
+                            zone,
+                            true,
+                            "They are taken in " + zone.get() + ", as --time-zone said in an earlier copy.");
         } else if (!zones.contains(Optional.empty())) {
-            return inDoubt("The target's tables were loaded in different zones. Name one with --time-zone, or copy them apart.");
+            return inDoubt(
+                    "The target's tables were loaded in different zones. Name one with --time-zone, or copy them apart.");
         } else if (own.isEmpty()) {
             return inDoubt("Java knows no zone like the database's. Name one, as with --time-zone Europe/Berlin.");
         }

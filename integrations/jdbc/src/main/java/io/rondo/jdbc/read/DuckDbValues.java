@@ -1,10 +1,10 @@
 package io.rondo.jdbc.read;
-import java.util.regex.Pattern;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Selects as text what DuckDB's driver would change. It moves instants around a change of the JVM's clocks, makes a date of
@@ -43,6 +43,8 @@ final class DuckDbValues extends StandardValues {
 
     @Override
     protected Optional<String> boundOfText(SourceColumn column, String text) {
-        return column.hasDate() && !PLAIN_DATE.matcher(text).matches() ? Optional.empty() : super.boundOfText(column, text);
+        return column.hasDate() && !PLAIN_DATE.matcher(text).matches()
+                ? Optional.empty()
+                : super.boundOfText(column, text);
     }
 }

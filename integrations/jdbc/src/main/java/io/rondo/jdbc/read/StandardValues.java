@@ -1,6 +1,4 @@
 package io.rondo.jdbc.read;
-import java.util.regex.Pattern;
-import java.util.Set;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.executed.connector.Connectors;
@@ -16,8 +14,10 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /** The values of a database without a dialect of its own. An array comes as JSON. */
 class StandardValues extends RawValues {
@@ -36,7 +36,8 @@ class StandardValues extends RawValues {
         } else if (column.jdbcType() == Types.ARRAY) {
             Array array = row.getArray(index);
             return array == null ? null : json(array, column);
-        } else if (column.jdbcType() == Types.STRUCT || NESTED.matcher(column.typeName()).matches()) {
+        } else if (column.jdbcType() == Types.STRUCT
+                || NESTED.matcher(column.typeName()).matches()) {
             throw unreadable(column);
         }
         return super.fetch(column, row, index);

@@ -1,7 +1,7 @@
 package io.rondo.jdbc.write;
-import io.rondo.formats.row.BadValue;
-import io.rondo.engine.executed.connector.Connectors;
 
+import io.rondo.engine.executed.connector.Connectors;
+import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.Losses;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -120,12 +120,7 @@ public final class ScalarType implements ColumnType {
         this.isKey = isKey;
         this.strict = column != null && column.strict();
         TextParser checked = ofTarget
-                ? form.get()
-                        .parser(
-                                javaClass,
-                                kind == Kind.BYTES
-                                        ? TargetForm.ofBytes(column.pattern())
-                                        : usual)
+                ? form.get().parser(javaClass, kind == Kind.BYTES ? TargetForm.ofBytes(column.pattern()) : usual)
                 : strict ? DeclaredForms.withoutCodes(javaClass, usual) : usual;
         TextParser patterned = pattern.isEmpty() ? checked : DeclaredForms.withPattern(javaClass, pattern, checked);
         this.parser = column == null || column.unit() == ChronoUnit.FOREVER

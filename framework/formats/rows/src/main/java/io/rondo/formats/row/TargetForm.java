@@ -116,7 +116,8 @@ public record TargetForm(boolean asInSql, boolean infinite) {
                 .filter(text -> MARKED_HEX.matcher(text).matches() || hexDigits(text) >= TELLING_DIGITS)
                 .count();
         return Optional.of(
-                2 * likeHex < texts.size() && texts.stream().allMatch(text -> base64(text).isPresent())
+                2 * likeHex < texts.size()
+                                && texts.stream().allMatch(text -> base64(text).isPresent())
                         ? BASE64_BYTES
                         : BYTES);
     }
