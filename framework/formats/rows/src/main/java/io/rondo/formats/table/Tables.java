@@ -69,8 +69,12 @@ public interface Tables {
         return this;
     }
 
-    /** As {@link #loading}, for a zone that nobody has named. If it is empty, a time that needs it fails the job. */
-    @Internal
+    /**
+     * As {@link #loading}, for a zone that nobody has named, and that the tables therefore do not remember.
+     *
+     * @param zone if it is empty, a time that needs it fails the job
+     * @since 0.8.0
+     */
     default Tables loadingAsFound(Optional<ZoneId> zone, boolean ofFiles) {
         return this;
     }
