@@ -4,7 +4,6 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Sink;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.row.BadValue;
-import io.rondo.formats.row.TargetForm;
 import io.rondo.formats.shape.Shape;
 import io.rondo.formats.table.Row;
 import io.rondo.formats.table.Schema;
@@ -83,7 +82,9 @@ record TargetColumns(Database database) {
             if (column.typeName().matches("(?i)jsonb?")) {
                 members.put(
                         column.name(),
-                        new Shape.Member(column.name(), new Shape.Scalar(String.class, TargetForm.DOCUMENT, 0, 0)));
+                        new Shape.Member(column.name(), Shape.Scalar.DOCUMENT));
+            } else if (column.typeName().matches("_jsonb?|jsonb?\\[]")) {
+                members.put(column.name(), new Shape.Member(column.name(), new Shape.ListOf(Shape.Scalar.DOCUMENT)));
             }
         }
         return Shapes.schemaOf(List.copyOf(members.values()));

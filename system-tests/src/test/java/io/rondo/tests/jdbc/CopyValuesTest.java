@@ -56,6 +56,71 @@ class CopyValuesTest extends CopyCommands {
         assertEquals(List.of("2\tt", "2\tf"), rows(Kind.POSTGRES, "SELECT v, w FROM settled ORDER BY id"));
     }
 
+    private static final String[] MIXED = {"{'id':1,'v':2,'n':{'v':2}}", "{'id':2,'v':'A','n':{'v':'A'}}"};
+    private static final String[] STRINGS = {"{'id':3,'v':'B','n':{'v':'B'}}"};
+
+    private List<String> asJson(String files) throws Exception {
+        copy(0, files + " @back.jsonl --overwrite");
+        return Files.readAllLines(directory.resolve("back.jsonl")).stream()
+                .map(line -> line.replace('"', '\''))
+                .sorted()
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"json", "parquet"})
+    void filesWithATypeForJsonKeepTheKindsOnEveryDay(String format) throws Exception {
+        loadJson(0, "@out --append --format " + format, MIXED);
+        loadJson(0, "@out --compare --format " + format, MIXED);
+        loadJson(0, "@out --append --format " + format, STRINGS);
+        assertEquals(List.of(MIXED[0], MIXED[1], STRINGS[0]), asJson("@out"));
+        copy(0, "@out @flat.csv");
+        assertEquals(
+                List.of("2", "A", "B", "v"),
+                Files.readAllLines(directory.resolve("flat.csv")).stream()
+                        .map(line -> line.split(",", -1)[1])
+                        .sorted()
+                        .toList());
+        copy(0, "@out @flat.csv --compare");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"avro", "parquet"})
+    void filesWithTextGetNoQuotesOnAnyDay(String format) throws Exception {
+        loadJson(0, "@out --append --format " + format, STRINGS);
+        loadJson(0, "@out --append --format " + format, MIXED);
+        assertSaid("The values of v, n.v may be of several kinds");
+        assertEquals(List.of("{'id':1,'v':'2','n':{'v':'2'}}", MIXED[1], STRINGS[0]), asJson("@out"));
+    }
+
+    @Test
+    void otherTextIsNotAddedToParquetsJson() throws Exception {
+        loadJson(0, "@out", "{'v':2}", "{'v':'A'}");
+        assertTrue(failure(load(2, "v,w\nB,1\n", "@out --append")).contains("--type v=String"));
+        load(0, "v,w\nB,1\n", "@out --append --type v=String");
+    }
+
+    @Test
+    void columnsOfTextGetNoQuotes() throws Exception {
+        sql(Kind.POSTGRES, "CREATE TABLE worded (id int, v text, l text[], j jsonb[])");
+        String[] lines = {"{'id':1,'v':2,'l':[2,'A'],'j':[2,'A']}", "{'id':2,'v':'A','l':[],'j':[]}"};
+        loadJson(0, into(Kind.POSTGRES, "worded") + " --append", lines);
+        assertEquals(
+                List.of("2\tA\tstring", "A\t-\t-"),
+                rows(Kind.POSTGRES, "SELECT v, coalesce(l[2], '-'), coalesce(jsonb_typeof(j[2]), '-') FROM worded ORDER BY id"));
+        loadJson(0, into(Kind.POSTGRES, "worded") + " --compare", lines);
+        loadJson(0, "@typed", "{'v':2}", "{'v':'2'}");
+        copy(0, "@typed " + into(Kind.POSTGRES, "typed"));
+        assertEquals(List.of("number", "string"), rows(Kind.POSTGRES, "SELECT jsonb_typeof(v) FROM typed ORDER BY 1"));
+    }
+
+    @Test
+    void aMemberWithoutAValueInTheSampleStaysJsonInJson() throws Exception {
+        String[] lines = {"{'id':1,'v':null,'w':[]}", "{'id':2,'v':2,'w':[2,'2']}"};
+        loadJson(0, "@out.jsonl --sample 1", lines);
+        assertEquals(List.of(lines), asJson("@out.jsonl"));
+    }
+
     @Test
     void timesThatOnlyTheServerReadsAreStoredAndOthersAreStillSetAside() throws Exception {
         sql(Kind.POSTGRES, "CREATE TABLE events (id int, seen timestamptz, day date)");

@@ -129,7 +129,7 @@ class RowsTest {
     @Test
     void aKindOrAMemberThatTheSampleLacksAsksForALargerOne() throws Exception {
         for (String pair :
-                List.of("2 \"2\"", "\"2\" 2", "null 2", "true \"true\"", "\"a\" {}", "[\"a\"] [1]", "1 1,\"w\":1")) {
+                List.of("2 \"2\"", "\"2\" 2", "true \"true\"", "\"a\" {}", "[\"a\"] [1]", "1 1,\"w\":1")) {
             input("{\"v\":%s}\n{\"v\":%s}\n".formatted((Object[]) pair.split(" ", 2)));
             steps = (plan, all) -> Rows.read(plan, directory.resolve("in").toString(), "", 1);
             String message = assertThrows(Exception.class, () -> json(Steps.class, "0"), pair)
@@ -138,6 +138,22 @@ class RowsTest {
             steps = (plan, all) -> Rows.read(plan, directory.resolve("in").toString(), "", 1_000_000);
             assertTrue(json(Steps.class, "0").endsWith("{\"v\":" + pair.split(" ", 2)[1] + "}\n"), pair);
         }
+    }
+
+    @Test
+    void aMemberWithoutAValueInTheSampleIsText() throws Exception {
+        input("{\"v\":null,\"w\":[]}\n{\"v\":2,\"w\":[3,\"a\"]}\n");
+        steps = (plan, all) -> Rows.read(plan, directory.resolve("in").toString(), "", 1);
+        assertEquals("{\"v\":null,\"w\":[]}\n{\"v\":\"2\",\"w\":[\"3\",\"a\"]}\n", json(Steps.class, "0"));
+    }
+
+    @Test
+    void aDocumentIsDecodedForAnotherType() throws Exception {
+        record Counted(Long v) {}
+        input("{\"v\":2}\n{\"v\":\"2\"}\n");
+        String plain = Files.writeString(directory.resolve("plain.jsonl"), "{\"v\":\"A\"}\n").toString();
+        assertRows((plan, all) -> Rows.read(plan, plain).union(all), "{v:2}", "{v:2}", "{v:A}");
+        assertRows((plan, all) -> Rows.of(all.as(Counted.class)), "{v:2}", "{v:2}");
     }
 
     @Test

@@ -47,9 +47,9 @@ final class CanonicalValues {
     /** What a value of one side stands for, where a database spells it otherwise than a file does. */
     UnaryOperator<Object> meaning(CopyArguments given, Shape source, Shape copy, boolean ofSource) {
         boolean isText = is(source, String.class) && !Location.isAddress(given.from());
-        if (isText && (source.equals(OpenValues.DOCUMENT) || copy.equals(OpenValues.DOCUMENT))) {
+        if (isText && (source.equals(Shape.Scalar.DOCUMENT) || copy.equals(Shape.Scalar.DOCUMENT))) {
             return this::document;
-        } else if (source.equals(new Shape.ListOf(OpenValues.DOCUMENT))) {
+        } else if (source.equals(new Shape.ListOf(Shape.Scalar.DOCUMENT))) {
             return value -> value instanceof List<?> all
                     ? all.stream().map(this::document).toList()
                     : value;

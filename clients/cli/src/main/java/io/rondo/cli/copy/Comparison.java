@@ -135,7 +135,7 @@ public final class Comparison {
     private static Table withDocumentsAndBytes(Table copy, Schema declared) {
         Map<String, Shape.Member> special = new HashMap<>();
         Shapes.structOf(declared).members().stream()
-                .filter(column -> column.shape().equals(OpenValues.DOCUMENT)
+                .filter(column -> column.shape().equals(Shape.Scalar.DOCUMENT)
                         || (OpenValues.is(column.shape(), byte[].class)
                                 && copy.schema().typeOf(column.name()) == String.class)
                         || (OpenValues.is(column.shape(), Long.class)
@@ -187,7 +187,7 @@ public final class Comparison {
             TablePair pair = TablePair.unpack(pairs.get(table));
             Origin<Long, Row> original =
                     source.isPresent() ? source.get().read(pair.source()) : Rows.input(given.from(), pair.source());
-            sides.add(plan.read(original)
+            sides.add(Documents.spelt(Rows.of(plan.read(original))).dataset()
                     .map(new RowDigests(given, table, pair, true))
                     .stateless());
             if (pair.copy().isPresent()) {

@@ -46,7 +46,7 @@ public final class ExistingTargets {
         Schema target = Schema.EMPTY;
         if (toFiles && transfer.action().appends()) {
             target = FileTable.declaredColumns(transfer.target()).orElse(target);
-        } else if (exists && (guessed || (values.isPresent() && values.get().dependsOnTarget(table)))) {
+        } else if (exists && (guessed || (values.isPresent() && (Documents.areIn(table) || values.get().dependsOnTarget(table))))) {
             target = given.target().orElseThrow().typesOf(transfer.target());
         }
         List<Member> own = Shapes.structOf(table.schema()).members();
@@ -75,7 +75,10 @@ public final class ExistingTargets {
                 values.get().tellOfSpellings(result, twins);
             }
         }
-        return transfer.withTable(result);
+        if (toFiles && given.has("compare")) {
+            old = Shapes.structOf(FileTable.declaredColumns(transfer.target()).orElse(target)).members();
+        }
+        return transfer.withTable(new Documents(given, table).fitted(result, old));
     }
 
     /** A directory of CSV keeps the columns that only files have had which are no longer opened. */

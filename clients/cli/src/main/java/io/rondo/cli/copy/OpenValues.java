@@ -1,5 +1,7 @@
 package io.rondo.cli.copy;
 
+import static io.rondo.formats.shape.Shape.Scalar.DOCUMENT;
+
 import io.rondo.base.text.ShellWords;
 import io.rondo.command.Command.UsageException;
 import io.rondo.formats.csv.CsvOptions;
@@ -35,8 +37,6 @@ import java.util.stream.Stream;
  * it assumes. As in {@link TargetTypes}, a table that the copy has created changes nothing here.
  */
 final class OpenValues {
-    static final Scalar DOCUMENT = Shape.Scalar.DOCUMENT;
-
     static final Scalar TIME = new Scalar(String.class, TargetForm.TIME, 0, 0);
 
     private static final Scalar TEXT = new Scalar(String.class);
@@ -165,7 +165,7 @@ final class OpenValues {
             return false;
         }
         return shifts(wanted)
-                || (guess.equals(TEXT)
+                || (is(guess, String.class)
                         && ((examples.isPartial() && examples.of(name).isEmpty())
                                 || target.readsOtherTime(examples.textsOf(name))));
     }

@@ -6,7 +6,7 @@ import io.rondo.base.text.Excerpt;
 import io.rondo.formats.table.Row;
 
 /** Turns each row of one side of a comparison into digests of its key and of its values, so that little is shuffled. */
-final class RowDigests implements Mapper<Long, Row, RowDigests.Key, RowDigests.Balance> {
+final class RowDigests implements Mapper<Object, Row, RowDigests.Key, RowDigests.Balance> {
     private static final int SHOWN_CHARS = 80;
 
     /**
@@ -41,7 +41,7 @@ final class RowDigests implements Mapper<Long, Row, RowDigests.Key, RowDigests.B
     }
 
     @Override
-    public void map(Long position, Row row, Emitter<Key, Balance> out) {
+    public void map(Object position, Row row, Emitter<Key, Balance> out) {
         String id = rows.spellKey(row);
         String shown = Excerpt.shortened(id, SHOWN_CHARS);
         long digest = hasKey ? rows.digest(row) : 0;

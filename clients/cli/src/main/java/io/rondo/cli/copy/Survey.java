@@ -1,4 +1,5 @@
 package io.rondo.cli.copy;
+import io.rondo.formats.shape.Shape;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.config.SettingKey;
@@ -201,7 +202,7 @@ public final class Survey {
             Transfer transfer =
                     ExistingTargets.typed(given, present, transfer(table, name), values, typed, source.unreadFiles());
             Shapes.structOf(transfer.table().schema()).members().stream()
-                    .filter(column -> column.shape().equals(OpenValues.DOCUMENT))
+                    .filter(column -> column.shape().equals(Shape.Scalar.DOCUMENT))
                     .forEach(column -> documents.add(column.name()));
             transfers.add(transfer);
         }

@@ -208,6 +208,27 @@ class JsonTest {
         assertInDoubt("{'0':{'a':1,'b':2},'1':{'a':3,'b':4}}", "orient=\"index\", give --json-path '*'");
     }
 
+    @Test
+    void anEmptyMemberIsLikeNoOther() throws IOException {
+        assertEquals("data.users", place("{'data':{'users':[{'id':1},{'id':2}]},'extensions':{}}", ""));
+        assertEquals("data.users", place("{'extensions':{},'data':{'users':[{'id':1}]}}", ""));
+        assertEquals("*", place("{'a':{},'b':{'n':1},'c':{},'d':{'n':2}}", ""));
+    }
+
+    @Test
+    void oneRowOfLinesIsNoEnvelope() throws IOException {
+        String row = "{'id':1,'items':[{'sku':'a'}]}\n";
+        for (String text : List.of(row, "{'id':1,'tags':[]}\n")) {
+            var part = new MemoryFile("out/part-r-00000.json", file(text).bytes);
+            assertEquals(RowPlace.TOP, PlaceSearch.in(whole(part), ""));
+        }
+        RowPlace first = PlaceSearch.in(whole(file(row)), "");
+        PlaceSearch.confirm(whole(file(row)), first);
+        String message = assertThrows(IllegalPlan.class, () -> PlaceSearch.confirm(whole(file(row + row)), first))
+                .getMessage();
+        assertTrue(message.contains("--json-path items") && message.contains("--json-path ."), message);
+    }
+
     private static void assertInDoubt(String text, String part) {
         String message = assertThrows(IllegalPlan.class, () -> place(text, "")).getMessage();
         assertTrue(message.contains(part), message);

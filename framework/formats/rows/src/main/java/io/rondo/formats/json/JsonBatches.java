@@ -99,8 +99,11 @@ final class JsonBatches implements SliceBatches {
         return count;
     }
 
-    /** Only a slice that has a suspicion looks at the rest of its file, and only until that is dispelled. */
+    /** Only the first slice judges. With a suspicion it looks at the rest of its file, until that is dispelled. */
     private void refuseMisspelling() throws IOException {
+        if (!fromStart) {
+            return;
+        }
         if (source instanceof LineRows
                 && file.slice().length() < file.slice().fileLength()
                 && objects.misspelling().isPresent()) {

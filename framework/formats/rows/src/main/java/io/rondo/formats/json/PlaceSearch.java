@@ -1,4 +1,5 @@
 package io.rondo.formats.json;
+import java.util.regex.Pattern;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -27,6 +28,9 @@ public final class PlaceSearch {
 
     private static final Set<Set<String>> SPLIT = Set.of(Set.of("columns", "data"), Set.of("columns", "index", "data"));
 
+    /** The names of files that have a row in each line: by their suffix, or as the part of a job's output. */
+    private static final Pattern LINES = Pattern.compile("(?is).*(\\.(jsonl|ndjson)(\\.\\w+)?|/part-([mr]-)?\\d{5}[^/]*)");
+
     private final JsonParser parser;
     private final String uri;
 
@@ -43,6 +47,12 @@ public final class PlaceSearch {
 
     private boolean alike = true;
 
+    /** How many of those are not empty. */
+    private int filled;
+
+    /** Whether the objects at the top are known to be the rows. */
+    private boolean atTop;
+
     /** Whether they all have the same names, and whether each has values of one kind, as columns do. */
     private boolean sameNames = true;
 
@@ -55,11 +65,20 @@ public final class PlaceSearch {
 
     /** @param path as {@link RowPlace#of} reads it; empty to search, which throws {@link IllegalPlan} in doubt */
     public static RowPlace in(JsonFile file, String path) throws IOException {
+        return in(file, path, RowPlace.TOP);
+    }
+
+    private static RowPlace in(JsonFile file, String path, RowPlace ofFirst) throws IOException {
         try (JsonParser parser = JsonText.parsers().createParser(new RecordedText(new JsonText(file)))) {
             var search = new PlaceSearch(parser, file.slice().uri());
             try {
                 parser.nextToken();
-                return path.isEmpty() ? search.find() : search.follow(RowPlace.of(path));
+                RowPlace own = path.isEmpty() ? search.find() : search.follow(RowPlace.of(path));
+                if (search.atTop && !ofFirst.members().isEmpty()) {
+                    throw search.refusal("has a row for each object at its top, and the first file seems to have its rows below "
+                            + ofFirst.path() + ". For those, give " + option(ofFirst) + ".");
+                }
+                return own;
             } catch (JsonProcessingException e) { // the reader of the rows says what is wrong
                 if (!path.isEmpty()) {
                     return RowPlace.of(path);
@@ -77,7 +96,7 @@ public final class PlaceSearch {
         if (found.members().isEmpty()) {
             return;
         }
-        RowPlace own = in(file, "");
+        RowPlace own = in(file, "", found);
         if (!own.members().isEmpty() && !own.equals(found)) {
             throw new IllegalPlan("The file " + file.slice().uri() + " has its rows below " + own.path()
                     + ", and the first file below " + found.path() + ". Read it apart.");
@@ -116,7 +135,8 @@ public final class PlaceSearch {
 
     private RowPlace find() throws IOException {
         // In JSON Lines, one line is as much a row as two are.
-        if (parser.currentToken() != JsonToken.START_OBJECT || uri.matches("(?is).*\\.(jsonl|ndjson)(\\.\\w+)?")) {
+        if (parser.currentToken() != JsonToken.START_OBJECT || LINES.matcher(uri).matches()) {
+            atTop = parser.currentToken() == JsonToken.START_OBJECT;
             return follow(RowPlace.TOP);
         }
         for (String name; !(alike && names.size() == MAX_NAMES) && (name = parser.nextFieldName()) != null; ) {
@@ -125,10 +145,11 @@ public final class PlaceSearch {
             search(List.of(name));
         }
         if (parser.getParsingContext().inRoot() && parser.nextToken() != null) {
+            atTop = true;
             return RowPlace.TOP;
         } else if (alike
                 && !innerNames.isEmpty()
-                && (names.size() > 1 || areNumbers(names) || areNumbers(innerNames))) {
+                && (filled > 1 || areNumbers(names) || areNumbers(innerNames))) {
             return members();
         } else if (SPLIT.contains(names) && arrays.contains(List.of("data"))) {
             throw refusal("has its labels apart from its \"data\", as pandas writes with orient=\"split\". "
@@ -189,9 +210,9 @@ public final class PlaceSearch {
                 }
             }
             if (path.size() == 1 && alike) {
-                boolean first = names.size() == 1;
-                alike = first || 2 * own.stream().filter(innerNames::contains).count() >= own.size();
-                sameNames &= first || own.equals(innerNames);
+                filled += own.isEmpty() ? 0 : 1;
+                alike = innerNames.isEmpty() || 2 * own.stream().filter(innerNames::contains).count() >= own.size();
+                sameNames &= names.size() == 1 || own.equals(innerNames);
                 eachOfOneKind &= kinds.size() <= 1;
                 innerNames.addAll(own);
             }

@@ -3,7 +3,6 @@ package io.rondo.formats.parquet;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.Note;
 import io.rondo.formats.parquet.SchemaNode.Meaning;
-import io.rondo.formats.row.TargetForm;
 import io.rondo.formats.shape.Shape;
 import io.rondo.formats.shape.Shape.Scalar;
 import java.io.IOException;
@@ -47,13 +46,13 @@ public final class ParquetShape {
     }
 
     private static Shape of(SchemaNode node) {
-        if (node.isColumn()) {
+        if (node.json || node.variant) {
+            return Scalar.DOCUMENT;
+        } else if (node.isColumn()) {
             Scalar scalar = node.meaning == Meaning.DECIMAL
                     ? new Scalar(BigDecimal.class, "", node.precision, node.scale)
                     : new Scalar(javaClass(node));
             return node.repetition == FieldRepetitionType.REQUIRED ? scalar : scalar.nullable();
-        } else if (node.variant) {
-            return Scalar.DOCUMENT;
         } else if (node.meaning != Meaning.LIST && node.meaning != Meaning.MAP) {
             return struct(node);
         }

@@ -61,6 +61,9 @@ final class SchemaNode implements Cloneable {
     /** Whether its bytes are declared to be text. */
     boolean text;
 
+    /** Whether that text is declared to be JSON. */
+    boolean json;
+
     /** Whether its logical type is a geometry or a geography. */
     boolean spatial;
 
@@ -146,7 +149,8 @@ final class SchemaNode implements Cloneable {
             case UINT_8, UINT_16, UINT_32, UINT_64 -> Meaning.UNSIGNED;
             default -> Meaning.AS_STORED;
         };
-        text = converted == ConvertedType.UTF8 || converted == ConvertedType.ENUM || converted == ConvertedType.JSON;
+        json = converted == ConvertedType.JSON;
+        text = converted == ConvertedType.UTF8 || converted == ConvertedType.ENUM || json;
         perSecond = converted == ConvertedType.TIME_MILLIS || converted == ConvertedType.TIMESTAMP_MILLIS
                 ? StoredValues.MILLIS_PER_SECOND
                 : StoredValues.MICROS_PER_SECOND;
@@ -169,6 +173,7 @@ final class SchemaNode implements Cloneable {
                     };
             if (logical == null) {
                 text |= id == 1 || id == 4 || id == 12; // a string, an enum or JSON
+                json |= id == 12;
                 variant |= id == 16;
                 spatial |= id == 17 || id == 18;
                 in.skip();

@@ -143,7 +143,9 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
         }
 
         private Shape shape(String path, int depth, boolean allRows, long places, Consumer<Note> notes) {
-            if (objects + arrays == 0) {
+            if (objects + arrays + scalars == 0 && !allRows && request.lossless()) {
+                return Shape.Scalar.UNSEEN;
+            } else if (objects + arrays == 0) {
                 List<Doubt> doubts = new ArrayList<>();
                 Shape.Scalar guess = scalar.result(allRows && scalars == places, doubts::add);
                 if (strings == 0 || strings == scalars) {

@@ -23,6 +23,12 @@ public record TargetForm(boolean asInSql, boolean infinite) {
     /** In the place of a String's pattern: the text is JSON. A file of JSON has the value itself, so a string's text has its quotes. */
     public static final String DOCUMENT = "<target json>";
 
+    /** The same for a document that a copy writes as plain text. */
+    public static final String DOCUMENT_AS_TEXT = "<target json as text>";
+
+    /** In the place of a String's pattern: the sample has had no value, so values of all kinds are read as text. */
+    public static final String UNSEEN = "<target unseen>";
+
     /** In the place of a String's pattern: the text is a time, which a database's sink reads. */
     public static final String TIME = "<target time>";
 

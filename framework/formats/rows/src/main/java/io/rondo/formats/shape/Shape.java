@@ -20,6 +20,9 @@ public sealed interface Shape {
         /** Any value of JSON, as its text. */
         public static final Scalar DOCUMENT = new Scalar(String.class, TargetForm.DOCUMENT, 0, 0);
 
+        /** Text for which a sample of JSON has shown no kind. */
+        public static final Scalar UNSEEN = new Scalar(String.class, TargetForm.UNSEEN, 0, 0);
+
         public Scalar(Class<?> type) {
             this(type, "", 0, 0);
         }

@@ -1,4 +1,5 @@
 package io.rondo.formats.table;
+import io.rondo.formats.json.EmbeddedJson;
 
 import io.rondo.api.Function1;
 import io.rondo.engine.data.bytecode.Stateless;
@@ -24,6 +25,8 @@ import java.util.stream.IntStream;
 
 /** Makes rows or records of one class from the components of another, and perhaps one computed value. */
 final class RowConversion implements BinaryOperator<Object>, Stateless {
+    private static final ThreadLocal<EmbeddedJson> JSON = ThreadLocal.withInitial(EmbeddedJson::new);
+
     private final RowType<?> from;
     private final RowType<?> to;
     private final int[] sources;
@@ -63,7 +66,9 @@ final class RowConversion implements BinaryOperator<Object>, Stateless {
 
     private static UnaryOperator<Object> converter(ColumnType from, ColumnType to) {
         UnaryOperator<Object> ofValue;
-        if (from instanceof ScalarType && to instanceof ScalarType scalar && (!isDocument(to) || isDocument(from))) {
+        if (isDocument(from) && !isDocument(to)) {
+            ofValue = value -> JSON.get().read((String) value, to);
+        } else if (from instanceof ScalarType && to instanceof ScalarType scalar && isDocument(to) == isDocument(from)) {
             return scalar::convert;
         } else if (from instanceof ListType given && to instanceof ListType list) {
             UnaryOperator<Object> element = converter(given.element(), list.element());
@@ -107,8 +112,7 @@ final class RowConversion implements BinaryOperator<Object>, Stateless {
                 && !to.converts()
                 && to.fields().get(field).type() instanceof ScalarType scalar
                 && scalar.nullable()
-                && (!isDocument(scalar)
-                        || isDocument(from.fields().get(sources[field]).type()))
+                && isDocument(scalar) == isDocument(from.fields().get(sources[field]).type())
                 && scalar.javaClass() == from.classOf(sources[field]);
     }
 

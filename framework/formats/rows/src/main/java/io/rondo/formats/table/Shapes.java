@@ -148,6 +148,11 @@ public final class Shapes {
         return new Schema(mapped(schema.members(), mark, scalar -> scalar), schema.isSampled());
     }
 
+    /** The same schema with one scalar in the place of another, at all depths. */
+    public static Schema replaced(Schema schema, Shape.Scalar old, Shape.Scalar fresh) {
+        return withMembers(schema, mapped(schema.members(), member -> member, scalar -> scalar.equals(old) ? fresh : scalar));
+    }
+
     /** Only names and types, without what readers are told. */
     static List<Member> bare(List<Member> members) {
         return mapped(

@@ -24,6 +24,7 @@ final class Schema {
         TIMESTAMP(8, 10),
         INT_8(10, 15),
         INT_16(10, 16),
+        JSON(12, 19),
         UUID(14, NONE);
 
         final int logical;
@@ -96,7 +97,8 @@ final class Schema {
                     case BYTE -> Meaning.INT_8;
                     case SHORT -> Meaning.INT_16;
                     case DECIMAL -> Meaning.DECIMAL;
-                    case STRING -> Meaning.STRING;
+                    // The fields with numbers are a table's, whose format has no type for JSON.
+                    case STRING -> type.isDocument() && field.id() == FileField.NO_ID ? Meaning.JSON : Meaning.STRING;
                     case FORMATTED -> field.fixedBytes() > 0 ? Meaning.UUID : Meaning.STRING;
                     case DATE -> Meaning.DATE;
                     case TIME -> Meaning.TIME;
