@@ -1,6 +1,4 @@
 package io.rondo.cli.copy;
-import io.rondo.formats.preview.TableLayout;
-import io.rondo.formats.preview.FileFormat;
 
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.ShellWords;
@@ -29,6 +27,7 @@ final class Documents {
 
     private final CopyArguments given;
     private final Table source;
+    private final boolean ofJson;
     private final boolean toDatabase;
     private final boolean toParquet;
     private final boolean toJson;
@@ -37,7 +36,8 @@ final class Documents {
     private final List<String> unquoted = new ArrayList<>();
 
     /** @param source with its own types */
-    Documents(CopyArguments given, Table source) {
+    Documents(CopyArguments given, Table source, boolean ofJson) {
+        this.ofJson = ofJson;
         this.given = given;
         this.source = source;
         Optional<FileTarget> files =
@@ -131,7 +131,7 @@ final class Documents {
             return AS_TEXT;
         } else if (!toParquet || !Scalar.DOCUMENT.equals(wanted)) {
             return toJson && shape.equals(Scalar.UNSEEN) ? Scalar.DOCUMENT : shape;
-        } else if (!source.layout().isEmpty() && TableLayout.of(source.layout()).format() == FileFormat.JSON) {
+        } else if (ofJson) {
             return wanted;
         } else if (given.has("compare")) {
             return shape;

@@ -36,7 +36,8 @@ public final class ExistingTargets {
             Transfer transfer,
             Optional<OpenValues> values,
             Set<String> typed,
-            Optional<UnreadFiles> unread)
+            Optional<UnreadFiles> unread,
+            boolean ofJson)
             throws Exception {
         boolean toFiles = !Location.isAddress(given.to());
         boolean exists = present.contains(transfer.target());
@@ -78,7 +79,7 @@ public final class ExistingTargets {
         if (toFiles && given.has("compare")) {
             old = Shapes.structOf(FileTable.declaredColumns(transfer.target()).orElse(target)).members();
         }
-        return transfer.withTable(new Documents(given, table).fitted(result, old));
+        return transfer.withTable(new Documents(given, table, ofJson).fitted(result, old));
     }
 
     /** A directory of CSV keeps the columns that only files have had which are no longer opened. */

@@ -1,4 +1,5 @@
 package io.rondo.cli.copy;
+import io.rondo.formats.preview.FileFormat;
 import io.rondo.formats.shape.Shape;
 
 import io.rondo.api.IllegalPlan;
@@ -200,7 +201,7 @@ public final class Survey {
             }
             typed.addAll(given.declared(table));
             Transfer transfer =
-                    ExistingTargets.typed(given, present, transfer(table, name), values, typed, source.unreadFiles());
+                    ExistingTargets.typed(given, present, transfer(table, name), values, typed, source.unreadFiles(), source.files().filter(found -> found.layout().format() == FileFormat.JSON).isPresent());
             Shapes.structOf(transfer.table().schema()).members().stream()
                     .filter(column -> column.shape().equals(Shape.Scalar.DOCUMENT))
                     .forEach(column -> documents.add(column.name()));
