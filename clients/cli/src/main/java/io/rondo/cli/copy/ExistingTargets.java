@@ -36,7 +36,8 @@ public final class ExistingTargets {
             Transfer transfer,
             Optional<OpenValues> values,
             Set<String> typed,
-            Optional<UnreadFiles> unread)
+            Optional<UnreadFiles> unread,
+            boolean ofJson)
             throws Exception {
         boolean toFiles = !Location.isAddress(given.to());
         boolean exists = present.contains(transfer.target());
@@ -46,7 +47,7 @@ public final class ExistingTargets {
         Schema target = Schema.EMPTY;
         if (toFiles && transfer.action().appends()) {
             target = FileTable.declaredColumns(transfer.target()).orElse(target);
-        } else if (exists && (guessed || (values.isPresent() && values.get().dependsOnTarget(table)))) {
+        } else if (exists && (guessed || (values.isPresent() && (Documents.areIn(table) || values.get().dependsOnTarget(table))))) {
             target = given.target().orElseThrow().typesOf(transfer.target());
         }
         List<Member> own = Shapes.structOf(table.schema()).members();
@@ -75,7 +76,10 @@ public final class ExistingTargets {
                 values.get().tellOfSpellings(result, twins);
             }
         }
-        return transfer.withTable(result);
+        if (toFiles && given.has("compare")) {
+            old = Shapes.structOf(FileTable.declaredColumns(transfer.target()).orElse(target)).members();
+        }
+        return transfer.withTable(new Documents(given, table, ofJson).fitted(result, old));
     }
 
     /** A directory of CSV keeps the columns that only files have had which are no longer opened. */
