@@ -80,9 +80,7 @@ record TargetColumns(Database database) {
         Shapes.structOf(types).members().forEach(member -> members.put(member.name(), member));
         for (SourceColumn column : table.columns()) {
             if (column.typeName().matches("(?i)jsonb?")) {
-                members.put(
-                        column.name(),
-                        new Shape.Member(column.name(), Shape.Scalar.DOCUMENT));
+                members.put(column.name(), new Shape.Member(column.name(), Shape.Scalar.DOCUMENT));
             } else if (column.typeName().matches("_jsonb?|jsonb?\\[]")) {
                 members.put(column.name(), new Shape.Member(column.name(), new Shape.ListOf(Shape.Scalar.DOCUMENT)));
             }

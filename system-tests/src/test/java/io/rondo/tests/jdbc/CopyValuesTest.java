@@ -108,7 +108,9 @@ class CopyValuesTest extends CopyCommands {
         loadJson(0, into(Kind.POSTGRES, "worded") + " --append", lines);
         assertEquals(
                 List.of("2\tA\tstring", "A\t-\t-"),
-                rows(Kind.POSTGRES, "SELECT v, coalesce(l[2], '-'), coalesce(jsonb_typeof(j[2]), '-') FROM worded ORDER BY id"));
+                rows(
+                        Kind.POSTGRES,
+                        "SELECT v, coalesce(l[2], '-'), coalesce(jsonb_typeof(j[2]), '-') FROM worded ORDER BY id"));
         loadJson(0, into(Kind.POSTGRES, "worded") + " --compare", lines);
         loadJson(0, "@typed", "{'v':2}", "{'v':'2'}");
         copy(0, "@typed " + into(Kind.POSTGRES, "typed"));

@@ -128,8 +128,7 @@ class RowsTest {
 
     @Test
     void aKindOrAMemberThatTheSampleLacksAsksForALargerOne() throws Exception {
-        for (String pair :
-                List.of("2 \"2\"", "\"2\" 2", "true \"true\"", "\"a\" {}", "[\"a\"] [1]", "1 1,\"w\":1")) {
+        for (String pair : List.of("2 \"2\"", "\"2\" 2", "true \"true\"", "\"a\" {}", "[\"a\"] [1]", "1 1,\"w\":1")) {
             input("{\"v\":%s}\n{\"v\":%s}\n".formatted((Object[]) pair.split(" ", 2)));
             steps = (plan, all) -> Rows.read(plan, directory.resolve("in").toString(), "", 1);
             String message = assertThrows(Exception.class, () -> json(Steps.class, "0"), pair)
@@ -151,7 +150,8 @@ class RowsTest {
     void aDocumentIsDecodedForAnotherType() throws Exception {
         record Counted(Long v) {}
         input("{\"v\":2}\n{\"v\":\"2\"}\n");
-        String plain = Files.writeString(directory.resolve("plain.jsonl"), "{\"v\":\"A\"}\n").toString();
+        String plain = Files.writeString(directory.resolve("plain.jsonl"), "{\"v\":\"A\"}\n")
+                .toString();
         assertRows((plan, all) -> Rows.read(plan, plain).union(all), "{v:2}", "{v:2}", "{v:A}");
         assertRows((plan, all) -> Rows.of(all.as(Counted.class)), "{v:2}", "{v:2}");
     }

@@ -50,7 +50,9 @@ record CopiedFiles(String format) {
         List<Shape.Member> texts = Shapes.structOf(transfer.table().schema()).members().stream()
                 .map(column -> new Shape.Member(
                         column.name(),
-                        column.shape().equals(Shape.Scalar.DOCUMENT) ? Shape.Scalar.DOCUMENT : new Shape.Scalar(String.class),
+                        column.shape().equals(Shape.Scalar.DOCUMENT)
+                                ? Shape.Scalar.DOCUMENT
+                                : new Shape.Scalar(String.class),
                         true))
                 .toList();
         return Optional.of(new Table(path, Shapes.schemaOf(texts), List.of()));

@@ -66,7 +66,8 @@ final class Documents {
     Table fitted(Table typed, List<Member> present) {
         List<Member> columns = new ArrayList<>(Shapes.structOf(typed.schema()).members());
         Map<String, Member> twins = Shapes.twins(columns, present);
-        Map<String, Member> own = Shapes.twins(columns, Shapes.structOf(source.schema()).members());
+        Map<String, Member> own =
+                Shapes.twins(columns, Shapes.structOf(source.schema()).members());
         Map<String, String> types = new HashMap<>(typed.declaredTypes());
         Set<String> declared = given.declared(source);
         for (int i = 0; i < columns.size(); i++) {
@@ -94,7 +95,8 @@ final class Documents {
     }
 
     private Member fitted(Member member, Map<String, Member> twins, String prefix) {
-        Shape wanted = twins.containsKey(member.name()) ? twins.get(member.name()).shape() : null;
+        Shape wanted =
+                twins.containsKey(member.name()) ? twins.get(member.name()).shape() : null;
         return new Member(
                 member.name(),
                 fitted(member.shape(), wanted, prefix + member.name()),
@@ -118,8 +120,9 @@ final class Documents {
         List<Member> members = ((Shape.Struct) shape).members();
         Map<String, Member> twins =
                 wanted instanceof Shape.Struct other ? Shapes.twins(members, other.members()) : Map.of();
-        return new Shape.Struct(
-                members.stream().map(member -> fitted(member, twins, path + ".")).toList());
+        return new Shape.Struct(members.stream()
+                .map(member -> fitted(member, twins, path + "."))
+                .toList());
     }
 
     private Shape scalar(Shape shape, Shape wanted, String path) {

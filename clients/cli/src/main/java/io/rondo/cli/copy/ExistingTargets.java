@@ -47,7 +47,10 @@ public final class ExistingTargets {
         Schema target = Schema.EMPTY;
         if (toFiles && transfer.action().appends()) {
             target = FileTable.declaredColumns(transfer.target()).orElse(target);
-        } else if (exists && (guessed || (values.isPresent() && (Documents.areIn(table) || values.get().dependsOnTarget(table))))) {
+        } else if (exists
+                && (guessed
+                        || (values.isPresent()
+                                && (Documents.areIn(table) || values.get().dependsOnTarget(table))))) {
             target = given.target().orElseThrow().typesOf(transfer.target());
         }
         List<Member> own = Shapes.structOf(table.schema()).members();
@@ -77,7 +80,8 @@ public final class ExistingTargets {
             }
         }
         if (toFiles && given.has("compare")) {
-            old = Shapes.structOf(FileTable.declaredColumns(transfer.target()).orElse(target)).members();
+            old = Shapes.structOf(FileTable.declaredColumns(transfer.target()).orElse(target))
+                    .members();
         }
         return transfer.withTable(new Documents(given, table, ofJson).fitted(result, old));
     }

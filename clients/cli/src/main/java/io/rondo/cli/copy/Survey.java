@@ -1,6 +1,4 @@
 package io.rondo.cli.copy;
-import io.rondo.formats.preview.FileFormat;
-import io.rondo.formats.shape.Shape;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.config.SettingKey;
@@ -12,6 +10,8 @@ import io.rondo.command.Command.UsageException;
 import io.rondo.engine.planned.stage.JobLimits;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.formats.file.Note;
+import io.rondo.formats.preview.FileFormat;
+import io.rondo.formats.shape.Shape;
 import io.rondo.formats.table.FileTable;
 import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Shapes;
@@ -200,8 +200,16 @@ public final class Survey {
                         + " tell apart. Leave one out with --exclude, and copy it with --tables and --as.");
             }
             typed.addAll(given.declared(table));
-            Transfer transfer =
-                    ExistingTargets.typed(given, present, transfer(table, name), values, typed, source.unreadFiles(), source.files().filter(found -> found.layout().format() == FileFormat.JSON).isPresent());
+            Transfer transfer = ExistingTargets.typed(
+                    given,
+                    present,
+                    transfer(table, name),
+                    values,
+                    typed,
+                    source.unreadFiles(),
+                    source.files()
+                            .filter(found -> found.layout().format() == FileFormat.JSON)
+                            .isPresent());
             Shapes.structOf(transfer.table().schema()).members().stream()
                     .filter(column -> column.shape().equals(Shape.Scalar.DOCUMENT))
                     .forEach(column -> documents.add(column.name()));

@@ -450,8 +450,7 @@ class CsvDialectsTest {
 
     @Test
     void aPreviewNeedsNoRecord() throws IOException {
-        CsvPreview report = preview(
-                saved("Prices;;\n\nitem;euros;2024\nthé;1,5;\n\"a\nb\";2,5;3\nshort\n", UTF_8), "");
+        CsvPreview report = preview(saved("Prices;;\n\nitem;euros;2024\nthé;1,5;\n\"a\nb\";2,5;3\nshort\n", UTF_8), "");
         assertEquals("semicolons, UTF-8, header in line 3, fields of several lines", report.dialect());
         assertEquals(List.of("item", "euros", "2024"), report.names());
         assertEquals(List.of(Arrays.asList("thé", "1,5", null), List.of("a\nb", "2,5", "3")), report.rows());

@@ -188,7 +188,10 @@ class TablesOfPeopleTest {
 
     @Test
     void numbersThatDoubleAreNoTotals() throws Exception {
-        assertEquals(4, read(file("a.csv", "tier,gb,price/A,128,100/B,128,100/C,256,200/D,512,400/"), "").size());
+        assertEquals(
+                4,
+                read(file("a.csv", "tier,gb,price/A,128,100/B,128,100/C,256,200/D,512,400/"), "")
+                        .size());
     }
 
     @Test

@@ -151,7 +151,8 @@ public record CsvPreview(
                     (top == 1 ? "line " + last + " has" : "lines " + lines.applyAsLong(0) + " to " + last + " have")
                             + " words where the other rows have numbers or dates, as units or questions below a header do."
                             + " To leave that out, use -D rondo.csv=subheader=" + top
-                            + " if each file begins so, and otherwise copy this file apart with that option. If line " + last
+                            + " if each file begins so, and otherwise copy this file apart with that option. If line "
+                            + last
                             + " is the header, use -D rondo.csv=skip=" + (last - 1)
                             + ". If it is a row, use -D rondo.csv=subheader=0"));
         } else if (complete) {

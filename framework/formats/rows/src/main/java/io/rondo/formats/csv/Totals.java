@@ -195,10 +195,11 @@ public final class Totals {
     public Optional<String> problem(CsvOptions options) {
         return found == 0
                 ? Optional.empty()
-                : Optional.of("line " + found + " holds the totals of the rows above it. To leave it out"
-                        + (footer > 1 ? " with what follows it" : "") + ", use -D rondo.csv="
-                        + (belowGap ? "'footer=%s skip-empty-rows'" : "footer=%s")
-                                .formatted(options.footerLines() + footer)
-                        + " if each file ends so, and otherwise copy this file apart with that option. If it is a row, use -D rondo.csv=keep-totals");
+                : Optional.of(
+                        "line " + found + " holds the totals of the rows above it. To leave it out"
+                                + (footer > 1 ? " with what follows it" : "") + ", use -D rondo.csv="
+                                + (belowGap ? "'footer=%s skip-empty-rows'" : "footer=%s")
+                                        .formatted(options.footerLines() + footer)
+                                + " if each file ends so, and otherwise copy this file apart with that option. If it is a row, use -D rondo.csv=keep-totals");
     }
 }

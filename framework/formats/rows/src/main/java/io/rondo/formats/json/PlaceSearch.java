@@ -1,5 +1,4 @@
 package io.rondo.formats.json;
-import java.util.regex.Pattern;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -13,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -29,7 +29,8 @@ public final class PlaceSearch {
     private static final Set<Set<String>> SPLIT = Set.of(Set.of("columns", "data"), Set.of("columns", "index", "data"));
 
     /** The names of files that have a row in each line: by their suffix, or as the part of a job's output. */
-    private static final Pattern LINES = Pattern.compile("(?is).*(\\.(jsonl|ndjson)(\\.\\w+)?|/part-([mr]-)?\\d{5}[^/]*)");
+    private static final Pattern LINES =
+            Pattern.compile("(?is).*(\\.(jsonl|ndjson)(\\.\\w+)?|/part-([mr]-)?\\d{5}[^/]*)");
 
     private final JsonParser parser;
     private final String uri;
@@ -75,8 +76,9 @@ public final class PlaceSearch {
                 parser.nextToken();
                 RowPlace own = path.isEmpty() ? search.find() : search.follow(RowPlace.of(path));
                 if (search.atTop && !ofFirst.members().isEmpty()) {
-                    throw search.refusal("has a row for each object at its top, and the first file seems to have its rows below "
-                            + ofFirst.path() + ". For those, give " + option(ofFirst) + ".");
+                    throw search.refusal(
+                            "has a row for each object at its top, and the first file seems to have its rows below "
+                                    + ofFirst.path() + ". For those, give " + option(ofFirst) + ".");
                 }
                 return own;
             } catch (JsonProcessingException e) { // the reader of the rows says what is wrong
@@ -135,7 +137,8 @@ public final class PlaceSearch {
 
     private RowPlace find() throws IOException {
         // In JSON Lines, one line is as much a row as two are.
-        if (parser.currentToken() != JsonToken.START_OBJECT || LINES.matcher(uri).matches()) {
+        if (parser.currentToken() != JsonToken.START_OBJECT
+                || LINES.matcher(uri).matches()) {
             atTop = parser.currentToken() == JsonToken.START_OBJECT;
             return follow(RowPlace.TOP);
         }
@@ -147,9 +150,7 @@ public final class PlaceSearch {
         if (parser.getParsingContext().inRoot() && parser.nextToken() != null) {
             atTop = true;
             return RowPlace.TOP;
-        } else if (alike
-                && !innerNames.isEmpty()
-                && (filled > 1 || areNumbers(names) || areNumbers(innerNames))) {
+        } else if (alike && !innerNames.isEmpty() && (filled > 1 || areNumbers(names) || areNumbers(innerNames))) {
             return members();
         } else if (SPLIT.contains(names) && arrays.contains(List.of("data"))) {
             throw refusal("has its labels apart from its \"data\", as pandas writes with orient=\"split\". "
@@ -211,7 +212,8 @@ public final class PlaceSearch {
             }
             if (path.size() == 1 && alike) {
                 filled += own.isEmpty() ? 0 : 1;
-                alike = innerNames.isEmpty() || 2 * own.stream().filter(innerNames::contains).count() >= own.size();
+                alike = innerNames.isEmpty()
+                        || 2 * own.stream().filter(innerNames::contains).count() >= own.size();
                 sameNames &= names.size() == 1 || own.equals(innerNames);
                 eachOfOneKind &= kinds.size() <= 1;
                 innerNames.addAll(own);

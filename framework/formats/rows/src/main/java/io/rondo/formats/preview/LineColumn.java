@@ -1,6 +1,4 @@
 package io.rondo.formats.preview;
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
 
 import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
@@ -15,6 +13,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Lines of text, as one column. */
@@ -70,7 +70,9 @@ final class LineColumn extends Sample {
                 .filter(line -> !line.isBlank())
                 .map(line -> line.codePoints().toArray())
                 .toList());
-        if (widths.size() > 1 && !joinsFields(widths, head.subList(above, head.size())) && head.stream().anyMatch(line -> line.strip().contains("  "))) {
+        if (widths.size() > 1
+                && !joinsFields(widths, head.subList(above, head.size()))
+                && head.stream().anyMatch(line -> line.strip().contains("  "))) {
             notes.accept(Note.notice("The first lines are aligned. To read fields of fixed widths, use -D rondo.csv="
                     + (above == 0 ? "widths=%s" : "'skip=" + above + " widths=%s'").formatted(String.join(",", widths))
                     + "."));

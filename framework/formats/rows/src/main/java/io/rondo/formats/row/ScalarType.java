@@ -114,7 +114,9 @@ public final class ScalarType implements ColumnType {
         this.kind = KINDS.getOrDefault(javaClass, Kind.FORMATTED);
         Optional<TargetForm> form = column == null ? Optional.empty() : TargetForm.of(column.pattern());
         this.ofTarget = form.isPresent();
-        this.isDocument = ofTarget && (column.pattern().equals(TargetForm.DOCUMENT) || column.pattern().equals(TargetForm.DOCUMENT_AS_TEXT));
+        this.isDocument = ofTarget
+                && (column.pattern().equals(TargetForm.DOCUMENT)
+                        || column.pattern().equals(TargetForm.DOCUMENT_AS_TEXT));
         this.isTimeText = ofTarget && column.pattern().equals(TargetForm.TIME);
         this.pattern = column == null || ofTarget ? "" : column.pattern();
         this.isKey = isKey;

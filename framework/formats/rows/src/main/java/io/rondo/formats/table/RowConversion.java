@@ -1,9 +1,9 @@
 package io.rondo.formats.table;
-import io.rondo.formats.json.EmbeddedJson;
 
 import io.rondo.api.Function1;
 import io.rondo.engine.data.bytecode.Stateless;
 import io.rondo.engine.data.codec.ColumnFunction;
+import io.rondo.formats.json.EmbeddedJson;
 import io.rondo.formats.json.NestedJson;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
@@ -68,7 +68,9 @@ final class RowConversion implements BinaryOperator<Object>, Stateless {
         UnaryOperator<Object> ofValue;
         if (isDocument(from) && !isDocument(to)) {
             ofValue = value -> JSON.get().read((String) value, to);
-        } else if (from instanceof ScalarType && to instanceof ScalarType scalar && isDocument(to) == isDocument(from)) {
+        } else if (from instanceof ScalarType
+                && to instanceof ScalarType scalar
+                && isDocument(to) == isDocument(from)) {
             return scalar::convert;
         } else if (from instanceof ListType given && to instanceof ListType list) {
             UnaryOperator<Object> element = converter(given.element(), list.element());
@@ -112,7 +114,8 @@ final class RowConversion implements BinaryOperator<Object>, Stateless {
                 && !to.converts()
                 && to.fields().get(field).type() instanceof ScalarType scalar
                 && scalar.nullable()
-                && isDocument(scalar) == isDocument(from.fields().get(sources[field]).type())
+                && isDocument(scalar)
+                        == isDocument(from.fields().get(sources[field]).type())
                 && scalar.javaClass() == from.classOf(sources[field]);
     }
 

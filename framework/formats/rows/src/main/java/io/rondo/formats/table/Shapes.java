@@ -150,7 +150,8 @@ public final class Shapes {
 
     /** The same schema with one scalar in the place of another, at all depths. */
     public static Schema replaced(Schema schema, Shape.Scalar old, Shape.Scalar fresh) {
-        return withMembers(schema, mapped(schema.members(), member -> member, scalar -> scalar.equals(old) ? fresh : scalar));
+        return withMembers(
+                schema, mapped(schema.members(), member -> member, scalar -> scalar.equals(old) ? fresh : scalar));
     }
 
     /** Only names and types, without what readers are told. */
