@@ -187,7 +187,7 @@ public final class Comparison {
             TablePair pair = TablePair.unpack(pairs.get(table));
             Origin<Long, Row> original =
                     source.isPresent() ? source.get().read(pair.source()) : Rows.input(given.from(), pair.source());
-            sides.add(Documents.spelt(Rows.of(plan.read(original)))
+            sides.add(Rows.of(plan.read(original))
                     .dataset()
                     .map(new RowDigests(given, table, pair, true))
                     .stateless());

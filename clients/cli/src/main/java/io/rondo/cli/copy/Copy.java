@@ -72,8 +72,7 @@ public final class Copy implements Program {
                 repair(read, transfer, number);
                 return;
             }
-            Rows rows =
-                    CutTimes.of(Documents.spelt(counted(read, plan.counter(COPIED, number))), given, transfer.table());
+            Rows rows = CutTimes.of(counted(read, plan.counter(COPIED, number)), given, transfer.table());
             // Which columns the target lacks must not show in the job, since its own commit changes that.
             if (transfer.action().appends()) {
                 rows = rows.withOptionalColumns(plan);

@@ -86,17 +86,6 @@ public final class CopyArguments extends OptionValues {
                         : tables.loadingAsFound(timeZone(), ofFiles));
     }
 
-    /** With the zone that the survey has found for times without one. */
-    CopyArguments inZone(TargetZone found) {
-        if (has("time-zone") || (!found.isNamed() && found.zone().equals(timeZone()))) {
-            return this;
-        }
-        String option = (found.isNamed() ? "--time-zone=" : "--found-zone=")
-                + found.zone().map(ZoneId::getId).orElse("");
-        return new CopyArguments(
-                from, to, Stream.concat(options().stream(), Stream.of(option)).toList());
-    }
-
     /** Empty if it is in doubt. The arguments of a survey's job name any zone but UTC. */
     Optional<ZoneId> timeZone() {
         return Optional.of(one("time-zone").or(() -> one("found-zone")).orElse("UTC"))

@@ -3,12 +3,10 @@ package io.rondo.cli.copy;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.ShellWords;
 import io.rondo.command.Command.UsageException;
-import io.rondo.formats.row.TargetForm;
 import io.rondo.formats.shape.Shape;
 import io.rondo.formats.shape.Shape.Member;
 import io.rondo.formats.shape.Shape.Scalar;
 import io.rondo.formats.table.Location;
-import io.rondo.formats.table.Rows;
 import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
 import java.util.ArrayList;
@@ -23,7 +21,6 @@ import java.util.Set;
  * and any other gets strings without quotes.
  */
 final class Documents {
-    private static final Scalar AS_TEXT = new Scalar(String.class, TargetForm.DOCUMENT_AS_TEXT, 0, 0);
 
     private final CopyArguments given;
     private final Table source;
@@ -54,11 +51,6 @@ final class Documents {
                 .anyMatch(column -> OpenValues.elementOf(column.shape()).equals(Scalar.DOCUMENT));
     }
 
-    /** The rows of a source that has been {@linkplain #fitted fitted}, as its target gets them. */
-    static Rows spelt(Rows rows) {
-        return rows.conform(Shapes.replaced(rows.schema(), AS_TEXT, new Scalar(String.class)));
-    }
-
     /**
      * @param typed the source with the target's types
      * @param present the target's columns
@@ -81,7 +73,7 @@ final class Documents {
                 continue;
             }
             columns.set(i, fitted(column, twins, ""));
-            if (columns.get(i).shape().equals(AS_TEXT)) {
+            if (columns.get(i).shape().equals(Scalar.DOCUMENT_AS_TEXT)) {
                 types.remove(column.name());
             } else if (column.shape().equals(Scalar.DOCUMENT)) {
                 newType.ifPresent(type -> types.put(column.name(), type));
@@ -131,7 +123,7 @@ final class Documents {
                 return shape;
             }
             unquoted.add(path);
-            return AS_TEXT;
+            return Scalar.DOCUMENT_AS_TEXT;
         } else if (!toParquet || !Scalar.DOCUMENT.equals(wanted)) {
             return toJson && shape.equals(Scalar.UNSEEN) ? Scalar.DOCUMENT : shape;
         } else if (ofJson) {

@@ -78,7 +78,7 @@ public final class Survey {
             TargetZone zone) {
         /** The arguments for the job, whose tasks do not ask for the zone again. */
         public CopyArguments settled(CopyArguments given) {
-            return given.inZone(zone);
+            return zone.addedTo(given);
         }
 
         /** Those that the job needs besides the user's. */
@@ -183,7 +183,7 @@ public final class Survey {
         zone = TargetZone.of(
                 given,
                 tables.stream().map(this::targetOf).filter(present::contains).toList());
-        given = given.inZone(zone);
+        given = zone.addedTo(given);
         if (given.mirrors()) {
             mirror = Optional.of(new Mirror(given, hasRejects, spareStages));
         }

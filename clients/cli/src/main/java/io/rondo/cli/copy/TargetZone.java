@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The zone of the times that have none: that of {@code --time-zone} in this copy or an earlier one, or else that of the target's
@@ -57,5 +58,18 @@ public record TargetZone(Optional<ZoneId> zone, boolean isNamed, String remark) 
             throw RondoException.user(Finding.ZONE_AMBIGUOUS.code(), text);
         }
         return Optional.of(text).filter(any -> !remark.isEmpty());
+    }
+
+    /** The arguments for the job, which must know this zone too. */
+    CopyArguments addedTo(CopyArguments given) {
+        if (given.has("time-zone") || (!isNamed && zone.equals(given.timeZone()))) {
+            return given;
+        }
+        String option = (isNamed ? "--time-zone=" : "--found-zone=")
+                + zone.map(ZoneId::getId).orElse("");
+        return new CopyArguments(
+                given.from(),
+                given.to(),
+                Stream.concat(given.options().stream(), Stream.of(option)).toList());
     }
 }

@@ -20,6 +20,9 @@ public sealed interface Shape {
         /** Any value of JSON, as its text. */
         public static final Scalar DOCUMENT = new Scalar(String.class, TargetForm.DOCUMENT, 0, 0);
 
+        /** The same, which becomes plain text as soon as it is read: a string loses its quotes. */
+        public static final Scalar DOCUMENT_AS_TEXT = new Scalar(String.class, TargetForm.DOCUMENT_AS_TEXT, 0, 0);
+
         /** Text for which a sample of JSON has shown no kind. */
         public static final Scalar UNSEEN = new Scalar(String.class, TargetForm.UNSEEN, 0, 0);
 

@@ -133,7 +133,7 @@ public final class Rows {
                     "A function has made these rows, so their columns are unknown. Give their schema: Rows.of(dataset, schema).");
         }
         Schema schema = Schema.of(type);
-        return new Rows(converted(dataset, type, schema.rowClass()), schema);
+        return new Rows(converted(dataset, type, schema.rowClass()), schema).conform(Shapes.spelt(schema));
     }
 
     /** The rows that a function returns, as it gets them from {@link Schema#row}. One of another schema fails the job. */

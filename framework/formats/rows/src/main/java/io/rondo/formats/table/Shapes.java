@@ -148,10 +148,13 @@ public final class Shapes {
         return new Schema(mapped(schema.members(), mark, scalar -> scalar), schema.isSampled());
     }
 
-    /** The same schema with one scalar in the place of another, at all depths. */
-    public static Schema replaced(Schema schema, Shape.Scalar old, Shape.Scalar fresh) {
-        return withMembers(
-                schema, mapped(schema.members(), member -> member, scalar -> scalar.equals(old) ? fresh : scalar));
+    /** The schema with plain text for the documents that are read as such, at all depths. It is the same object without any. */
+    static Schema spelt(Schema schema) {
+        List<Member> members = mapped(
+                schema.members(),
+                member -> member,
+                scalar -> scalar.equals(Shape.Scalar.DOCUMENT_AS_TEXT) ? new Shape.Scalar(String.class) : scalar);
+        return members.equals(schema.members()) ? schema : withMembers(schema, members);
     }
 
     /** Only names and types, without what readers are told. */
