@@ -11,7 +11,7 @@ install_packages() { # Debian's packages
 
 find_packages() {
   local missing=()
-  if ! command -v javac >/dev/null || ! command -v mvn >/dev/null; then missing+=(openjdk-17-jdk-headless maven); fi
+  if ! command -v mvn >/dev/null; then missing+=(maven); fi
   if ! compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null && ! command -v initdb >/dev/null; then missing+=(postgresql); fi
   if [ ! -x /usr/sbin/mariadbd ] && ! command -v mariadbd >/dev/null; then missing+=(mariadb-server); fi
   if [ ! -x /usr/sbin/pgbouncer ] && ! command -v pgbouncer >/dev/null; then missing+=(pgbouncer); fi
@@ -28,6 +28,8 @@ find_packages() {
 }
 
 find_packages
+# shellcheck source=.ci/java.sh
+. .ci/java.sh
 # shellcheck source=.ci/object-stores.sh
 . .ci/object-stores.sh
 # shellcheck source=.ci/mysql.sh

@@ -256,7 +256,7 @@
                 <rondo.test.archive>true</rondo.test.archive>
               </systemPropertyVariables>
               <environmentVariables>
-                <RONDO_CLASS_ARCHIVE>${project.build.directory}/children.jsa</RONDO_CLASS_ARCHIVE>
+                <RONDO_CLASS_ARCHIVE>${project.build.directory}/children.aot</RONDO_CLASS_ARCHIVE>
               </environmentVariables>
             </configuration>
             <executions>

@@ -75,7 +75,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - name: Run a job with the system's bash and tools
         run: |
           export PATH="$JAVA_HOME/bin:/usr/bin:/bin:/usr/sbin"

@@ -50,7 +50,8 @@ build() { # name, modules, a profile that has them
   lock "$root/.rondo"
   if ! is_current "$stamp" "$2"; then
     { [ -n "${JAVA_HOME:-}" ] && [ -x "$JAVA_HOME/bin/javac" ]; } || command -v javac >/dev/null ||
-      fail "Rondo is not built yet and there is no javac to build it: this Java is a JRE. Install a JDK 17 or newer."
+      fail "Rondo is not built yet and there is no javac to build it: this Java is a JRE. Install a JDK 25 or newer."
+    require_current_java
     printf 'Building Rondo, once (%s)...\n' "$1" >&2
     local started unfinished=$root/.rondo/$1.unfinished afresh='' module directory required
     started=$(make_temporary)

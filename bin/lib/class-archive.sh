@@ -1,11 +1,11 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # shares its variables with launch.sh
 # Sourced by launch.sh: makes and finds the archives of classes that commands start from.
 
-# Makes an archive of the classes that small jobs load: an AOT cache from Java 25 on, which also has them linked, and else one for class
-# data sharing. A job starts in less than half the time with it. The archive is valid for these jars, their directory and this Java only,
-# so it is made again when one of them has changed. Without a valid one the JVM loads classes from the jars. Sets classpath to those jars.
+# Makes an AOT cache of the classes that small jobs load, which also has them linked. A job starts in less than half the time with it.
+# It is valid for these jars, their directory and this Java only, so it is made again when one of them has changed. Without a valid one
+# the JVM loads classes from the jars. Sets classpath to those jars.
 archive_classes() {
-  local name key version directory=$root/.rondo${preloaded:+/with-$preloaded}
+  local name key directory=$root/.rondo${preloaded:+/with-$preloaded}
   classpath=''
   for name in engine $preloaded; do add_to_classpath "$name"; done
   key=$(class_archive_key)
@@ -23,9 +23,8 @@ archive_classes() {
   fi
   if announces_archive; then lock "$directory"; else lock "$directory" silently; fi
   if ! use_class_archive "$directory" "$key"; then
-    version=$(without_user_options "$java" -version 2>&1 | sed -n 's/.* version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p') || true
-    [ "${version:-17}" -ge 17 ] || fail "$java is Java $version, and Rondo needs 17 or newer. Install one, and set JAVA_HOME."
-    if without_user_options make_class_archive "$directory" "${version:-17}"; then
+    require_current_java
+    if without_user_options make_class_archive "$directory"; then
       # Last: an interrupted run is repeated, a failed one is not.
       printf '%s\n' "$key $(archive_size "$directory")" >"$directory/classes.of" || true
       use_class_archive "$directory" "$key" || true
@@ -62,20 +61,15 @@ identify_java() {
 }
 
 archive_size() { # directory
-  local made
-  for made in "$1/classes.jsa" "$1/classes.aot"; do
-    if [ -r "$made" ]; then wc -c <"$made"; fi
-  done
+  if [ -r "$1/classes.aot" ]; then wc -c <"$1/classes.aot"; fi
 }
 
 # An archive that was cut short or changed after it was made can crash the JVM.
 use_class_archive() { # directory, key
   local made
   [ -r "$1/classes.of" ] && IFS='' read -r made <"$1/classes.of" && [ "$made" = "$2 $(archive_size "$1")" ] || return 1
-  for made in "$1/classes.jsa" "$1/classes.aot"; do
-    if [ "$made" -nt "$1/classes.of" ]; then return 1; fi
-    if [ -r "$made" ]; then archive=$made; fi
-  done
+  if [ "$1/classes.aot" -nt "$1/classes.of" ]; then return 1; fi
+  if [ -r "$1/classes.aot" ]; then archive=$1/classes.aot; fi
 }
 
 # The JVM ignores an AOT cache if it was made with other exports, so all get the one that reserve_standard_output needs.
@@ -83,10 +77,7 @@ results_export=--add-exports=java.base/sun.nio.ch=ALL-UNNAMED
 
 # Adds the flags that use the archive; ClassArchive.java has the same.
 archive_flags() {
-  case "$archive" in
-  *.aot) flags+=("-XX:AOTCache=$archive" '-Xlog:aot*=off:stderr' "$results_export") ;;
-  *.jsa) flags+=("-XX:SharedArchiveFile=$archive") ;;
-  esac
+  if [ -n "$archive" ]; then flags+=("-XX:AOTCache=$archive" '-Xlog:aot*=off:stderr' "$results_export"); fi
 }
 
 # A second archive may be made in the middle of a script, which takes what it prints for the command's errors.
@@ -100,22 +91,17 @@ linked_classpath() { # the directory that has the link
   printf '%s' "$classpath"
 }
 
-make_class_archive() { # directory, Java's major version
-  local work name=classes.jsa trained=$classpath
+make_class_archive() { # directory
+  local work name=classes.aot trained=$classpath
   if announces_archive; then printf 'Preparing a quick start at this place, once...\n' >&2; fi
-  rm -f "$1/classes.of" "$1/classes.jsa" "$1/classes.aot" || return 1
+  rm -f "$1/classes.of" "$1/$name" || return 1
   work=$(make_temporary -d) || return 0
   engine_flags 256
-  if [ "$2" -ge 25 ]; then
-    name=classes.aot
-    flags+=("-XX:AOTCacheOutput=$work/$name" "$results_export")
-    # Profiles of such small jobs would have the compilers work on the wrong methods.
-    flags+=(-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining)
-    # Java 25 would store machine code for this processor, and run it unchecked on any other (JDK-8388703).
-    flags+=(-XX:-AOTAdapterCaching -XX:-AOTStubCaching)
-  else
-    flags+=("-XX:ArchiveClassesAtExit=$work/$name" -XX:TieredStopAtLevel=1)
-  fi
+  flags+=("-XX:AOTCacheOutput=$work/$name" "$results_export")
+  # Profiles of such small jobs would have the compilers work on the wrong methods.
+  flags+=(-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining)
+  # Java 25 would store machine code for this processor, and run it unchecked on any other (JDK-8388703).
+  flags+=(-XX:-AOTAdapterCaching -XX:-AOTStubCaching)
   same_locale
   # Java 17 archives no class of a jar whose real path would be escaped in a URL, as a space is. So the run takes copies, through a link
   # that leads to the real jars afterwards.

@@ -41,15 +41,26 @@ fail() { # message; with --json also as the document that Command.java prints fo
 }
 
 find_java() {
-  local kind=JDK package=openjdk-17-jdk-headless
-  if [ -n "$installed" ]; then kind=JRE package=default-jre-headless; fi
+  local kind=JDK package=openjdk-25-jdk-headless
+  if [ -n "$installed" ]; then kind=JRE package=openjdk-25-jre-headless; fi
   case "$root" in *:*) fail "Java cannot load classes from $root, since the path has a colon. Move the directory." ;; esac
   if [ -n "${JAVA_HOME:-}" ]; then
-    [ -x "$JAVA_HOME/bin/java" ] || fail "JAVA_HOME is $JAVA_HOME, but there is no bin/java in it. Point it to a $kind 17 or newer, or unset it."
+    [ -x "$JAVA_HOME/bin/java" ] || fail "JAVA_HOME is $JAVA_HOME, but there is no bin/java in it. Point it to a $kind 25 or newer, or unset it."
     java=$JAVA_HOME/bin/java
   else
-    java=$(command -v java) || fail "No java found. Install a $kind 17 or newer (on Debian: apt install $package)."
+    java=$(command -v java) || fail "No java found. Install a $kind 25 or newer (on Debian 13: apt install $package)."
   fi
+}
+
+java_version() { # prints nothing if Java does not tell it
+  without_user_options "$java" -version 2>&1 </dev/null | sed -n 's/.* version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p' || true
+}
+
+# It starts Java to ask, so it is called only before work that takes seconds.
+require_current_java() {
+  local version
+  version=$(java_version)
+  [ "${version:-25}" -ge 25 ] || fail "$java is Java $version, and Rondo needs 25 or newer. Install one, and set JAVA_HOME."
 }
 
 is_writable() { # directory, which is made if it is missing
@@ -204,11 +215,6 @@ client_flags() {
   add_flags client
 }
 
-# At a random address, each page of the class archive is copied and corrected. Daemons, which start once and serve a network, keep one.
-map_archive_in_place() {
-  if [[ $archive == *.jsa ]]; then flags+=(-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0); fi
-}
-
 # The same results, file names and messages in each language and alphabet, also for what is started from here. Java takes them from the
 # environment: under cron and in containers file names would be ASCII, and in Turkish "I".toLowerCase() is no "i".
 same_locale() {
@@ -237,24 +243,11 @@ find_terminal() {
   fi
 }
 
-# Does not start Java to ask it. A shim has no release file, and there the kind of class archive shows the version.
-is_before_java_25() {
-  local home
-  home=$(readlink -f "$java") || true
-  home=${home%/bin/java}
-  if [[ -r $home/release && $(<"$home/release") =~ JAVA_VERSION=\"([0-9]+) ]]; then
-    [ "${BASH_REMATCH[1]}" -lt 25 ]
-  else
-    [[ $archive == *.jsa ]]
-  fi
-}
-
 run() { # main class, arguments
   local main=$1
   shift
   same_locale
   archive_flags
-  if is_before_java_25; then add_flags before-25; fi
   flags=("${common_flags[@]}" "${flags[@]}" -Djava.util.logging.config.file="$root/bin/lib/logging.properties")
   yield_to_user_options
   export RONDO_ROOT=$root RONDO_CLASS_ARCHIVE=$archive

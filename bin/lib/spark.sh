@@ -47,6 +47,17 @@ has_spark() { # directory
   compgen -G "$1/jars/spark-core_2.13-4.*" >/dev/null || compgen -G "$1/jars/spark-core_2.1[23]-3.5.*" >/dev/null
 }
 
+# Spark before 4.2 fails on Java 25, deep in Hadoop's login. Its own settings may name another Java for it.
+require_java_of_spark() {
+  local settings=${SPARK_CONF_DIR:-$SPARK_HOME/conf}/spark-env.sh version
+  if compgen -G "$SPARK_HOME/jars/hadoop-client-api-3.4.[0-2].jar" >/dev/null || compgen -G "$SPARK_HOME/jars/hadoop-client-api-3.3.*" >/dev/null; then
+    grep -qs '^[^#]*JAVA_HOME=' "$settings" && return 0
+    version=$(java_version)
+    [ "${version:-17}" -lt 24 ] ||
+      fail "The Spark in $SPARK_HOME does not run on Java $version. Name a Java 17 for it in $settings, as in: export JAVA_HOME=/usr/lib/jvm/java-17"
+  fi
+}
+
 # Under a local master the tasks run in the driver, which gets the engine's flags. A collector in Spark's settings, and a heap that
 # Spark sizes, are left alone: the JVM would not start with two.
 flags_for_tasks() {
@@ -80,6 +91,7 @@ run_on_spark() { # arguments
     fail "--master $master needs the cluster's own Spark: set SPARK_HOME."
   fi
   find_java
+  if [ -n "${SPARK_HOME:-}" ]; then require_java_of_spark; fi
   build spark integrations/spark spark
   same_locale
   find_terminal

@@ -16,6 +16,7 @@
   <description>Measures Rondo side by side with other systems.</description>
 
   <properties>
+    <maven.compiler.release>25</maven.compiler.release>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

@@ -57,7 +57,7 @@
       <!-- The version is not in the root pom, where it would replace that of Spark in the benchmarks. -->
       <groupId>org.scala-lang</groupId>
       <artifactId>scala-library</artifactId>
-      <version>2.13.16</version>
+      <version>2.13.18</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -16,6 +16,8 @@
   <description>Runs Rondo's programs on Spark: one jar for spark-submit.</description>
 
   <properties>
+    <!-- The tests' programs run in older hosts too. -->
+    <maven.compiler.testRelease>${rondo.hosted.release}</maven.compiler.testRelease>
     <maven.compiler.proc>none</maven.compiler.proc> <!-- log4j-core brings an annotation processor -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <skipTests>true</skipTests>

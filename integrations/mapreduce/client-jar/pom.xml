@@ -16,6 +16,8 @@
   <description>The one jar with which a Hadoop installation submits its jobs to a cluster.</description>
 
   <properties>
+    <!-- The tests' programs run in older hosts too. -->
+    <maven.compiler.testRelease>${rondo.hosted.release}</maven.compiler.testRelease>
     <maven.deploy.skip>true</maven.deploy.skip>
     <older.hadoop.version>${hadoop-tools.version}</older.hadoop.version>
   </properties>
@@ -30,6 +32,11 @@
       <groupId>io.rondo</groupId>
       <artifactId>rondo-hadoop-client</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-simulation</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.rondo</groupId>

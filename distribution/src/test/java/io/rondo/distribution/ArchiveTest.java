@@ -247,14 +247,7 @@ class ArchiveTest {
 
     @Test
     void hdfsIsLoadedForAPathInAProgramsCode() throws Exception {
-        useHdfs("this-java", "");
-    }
-
-    @Test
-    void aNewerJavaPrintsNoWarning() throws Exception {
-        Optional<Path> jdk = NewerJdk.find();
-        assumeTrue(jdk.isPresent(), "no JDK newer than 17 is installed");
-        String printed = useHdfs("newer-java", "export JAVA_HOME='" + jdk.get() + "' XDG_CACHE_HOME=$PWD; ");
+        String printed = useHdfs("hdfs", "");
         assertFalse(JVM_WARNING.matcher(printed).find(), printed);
     }
 

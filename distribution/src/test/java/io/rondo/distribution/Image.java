@@ -49,7 +49,7 @@ final class Image {
         Result probe = start(ROOT + ENTER + "unshare --user --map-user=54321 true");
         assumeTrue(probe.exit() == 0, "mount and user namespaces are not allowed: " + probe.printed());
         Path java = Path.of(System.getProperty("java.home"));
-        assumeTrue(Files.isDirectory(java.resolve("jmods")), "this Java has no jmods for jlink");
+        assumeTrue(Files.isExecutable(java.resolve("bin/jlink")), "this Java has no jlink");
 
         String manual = Files.readString(Path.of("../docs/operate/containers.md"));
         String jlink = manual.substring(manual.indexOf("    jlink ")).split("\n\n", 2)[0];

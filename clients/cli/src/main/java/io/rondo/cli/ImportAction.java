@@ -42,11 +42,11 @@ final class ImportAction {
                         .hasArg()
                         .argName("NODE")
                         .desc("with restore or import: a storage node that is gone for good; may be given again")
-                        .build())
+                        .get())
                 .addOption(Option.builder()
                         .longOpt(REPLACE)
                         .desc("with restore or import: gives up the namespace that the store serves now")
-                        .build());
+                        .get());
     }
 
     /** @param arguments the file of an export, or none for the storage nodes' copies */

@@ -54,7 +54,7 @@ final class LogsAction {
         return Option.builder("f")
                 .longOpt("follow")
                 .desc("with logs: go on until the job or the attempt has ended")
-                .build();
+                .get();
     }
 
     void run(boolean follow) throws InterruptedException {

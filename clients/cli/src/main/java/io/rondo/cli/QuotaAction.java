@@ -42,7 +42,7 @@ final class QuotaAction implements Action {
                 .hasArg()
                 .argName("N|none")
                 .desc(description)
-                .build();
+                .get();
     }
 
     static QuotaAction of(CommandLine line) {

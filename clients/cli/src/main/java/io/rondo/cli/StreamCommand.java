@@ -63,7 +63,7 @@ public final class StreamCommand extends Command {
                         .hasArg()
                         .argName("key=value")
                         .desc("a setting of Rondo or Hadoop; commands find a.b in the variable a_b")
-                        .build())
+                        .get())
                 .addOption(option("quiet", null, "print nothing but errors and warnings"));
     }
 

@@ -117,7 +117,7 @@ public final class SubmitCommand extends Command {
                 .hasArg()
                 .argName("key=value")
                 .desc("a setting: rondo.… for the engine, anything else for the job")
-                .build());
+                .get());
         options.addOption(option("libjars", "JARS", "jars that the program needs, separated by commas"));
         options.addOption(
                 option("files", "FILES", "files that tasks open with TaskContext.file(name), separated by commas"));

@@ -99,7 +99,7 @@ class LaunchScriptTest {
         write("lib/engine/rondo-engine.jar", "");
         Process bash = bash("JAVA_HOME='" + System.getProperty("java.home") + "'; " + """
                 root=$1 jars=$1/lib installed=1
-                make_class_archive() { : >"$1/classes.jsa"; }
+                make_class_archive() { : >"$1/classes.aot"; }
                 show() { prepare; echo "${classpath//"$root"/} ${archive#"$root"}"; }
                 (preload missing; show)
                 (preload s3; show)
@@ -111,11 +111,11 @@ class LaunchScriptTest {
                 """);
         assertEquals(
                 List.of(
-                        "/lib/engine/rondo-engine.jar /.rondo/classes.jsa",
-                        "/lib/engine/rondo-engine.jar:/lib/s3/rondo-s3.jar /.rondo/with-s3/classes.jsa",
-                        "/lib/engine/rondo-engine.jar /.rondo/classes.jsa",
-                        "/lib/engine/rondo-engine.jar:/lib/s3/rondo-s3.jar /.rondo/with-s3/classes.jsa",
-                        "/lib/engine/rondo-engine.jar /.rondo/classes.jsa"),
+                        "/lib/engine/rondo-engine.jar /.rondo/classes.aot",
+                        "/lib/engine/rondo-engine.jar:/lib/s3/rondo-s3.jar /.rondo/with-s3/classes.aot",
+                        "/lib/engine/rondo-engine.jar /.rondo/classes.aot",
+                        "/lib/engine/rondo-engine.jar:/lib/s3/rondo-s3.jar /.rondo/with-s3/classes.aot",
+                        "/lib/engine/rondo-engine.jar /.rondo/classes.aot"),
                 bash.inputReader().lines().toList());
         assertEquals(0, bash.waitFor());
     }
@@ -156,7 +156,7 @@ class LaunchScriptTest {
                 echo "    java.home = /jdk-$JDK" >&2
                 echo "openjdk version \\"$JDK.0.1\\"" >&2
                 for word; do
-                  case $word in -XX:AOTCacheOutput=* | -XX:ArchiveClassesAtExit=*) echo "$JAVA_TOOL_OPTIONS $*" >"${word#*=}" ;; esac
+                  case $word in -XX:AOTCacheOutput=*) echo "$JAVA_TOOL_OPTIONS $*" >"${word#*=}" ;; esac
                 done
                 """);
         Process bash = bash("""
@@ -173,19 +173,25 @@ class LaunchScriptTest {
     @Test
     void theClassArchiveFollowsTheJdkBehindAShim() throws Exception {
         assertEquals(
-                List.of("Preparing classes.aot", "classes.aot", "Preparing classes.jsa"),
-                behindShim("start 25; start 25; start 17"));
+                List.of("Preparing classes.aot", "classes.aot", "Preparing classes.aot"),
+                behindShim("start 25; start 25; start 26"));
+    }
+
+    @Test
+    void anOlderJavaIsRefused() throws Exception {
+        String said = behindShim("(export JDK=17; prepare 2>&1) || true").get(0);
+        assertTrue(said.contains("is Java 17, and Rondo needs 25 or newer"), said);
     }
 
     @Test
     void aClassArchiveThatWasCutOrChangedIsMadeAgain() throws Exception {
-        assertEquals(Collections.nCopies(3, "Preparing classes.jsa"), behindShim("""
-                start 17
+        assertEquals(Collections.nCopies(3, "Preparing classes.aot"), behindShim("""
+                start 25
                 cd "$root/.rondo"
-                echo cut >classes.jsa && touch -r classes.of classes.jsa
-                start 17
+                echo cut >classes.aot && touch -r classes.of classes.aot
+                start 25
                 touch -t 200001010000 classes.of
-                start 17
+                start 25
                 """));
     }
 

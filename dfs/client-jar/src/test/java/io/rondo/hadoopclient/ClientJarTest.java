@@ -1,4 +1,5 @@
 package io.rondo.hadoopclient;
+import io.rondo.testing.Java17;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -79,7 +80,7 @@ class ClientJarTest {
                 .getLocation()
                 .getPath();
         List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                hadoop == Hadoop.CURRENT ? Path.of(System.getProperty("java.home"), "bin", "java").toString() : Java17.command(),
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC"));

@@ -1,4 +1,5 @@
 package io.rondo.benchmarks;
+import java.util.Set;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.rondo.benchmarks.cluster.StandingCluster;
@@ -298,8 +299,10 @@ final class SystemCommands {
     }
 
     private List<String> java(String peer) {
+        // The releases of Hadoop and Spark that these two peers pin do not run on Java 25.
+        String older = Set.of("hadoop", "lake").contains(peer) ? System.getenv("JAVA_17_HOME") : null;
         return List.of(
-                JAVA,
+                older == null ? JAVA : older + "/bin/java",
                 PEER_HEAP,
                 "--add-opens=java.base/java.lang=ALL-UNNAMED",
                 "-Djava.io.tmpdir=" + directory,

@@ -1,4 +1,5 @@
 package io.rondo.tests.faults;
+import io.rondo.testing.Java17;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -189,7 +190,7 @@ class CommitKillsTest {
             return List.of();
         }
         Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        Java17.command(),
                         "-cp",
                         classes,
                         "io.rondo.peers.CommitKills",

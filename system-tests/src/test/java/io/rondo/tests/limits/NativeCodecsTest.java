@@ -37,7 +37,6 @@ class NativeCodecsTest {
     void aGzipInputNeverBlocksACollection(@TempDir Path directory) throws Exception {
         List<String> command =
                 ChildJvm.command("-XX:+UseParallelGC", "-Xmx256m", "-Xmn64m", Allocations.class.getName(), "rondo");
-        command.replaceAll(flag -> flag.replaceFirst("(?<=GCLockerRetryAllocationCount=)\\d+", "0"));
         SmallJvm.run(directory, Duration.ofMinutes(5), command);
     }
 

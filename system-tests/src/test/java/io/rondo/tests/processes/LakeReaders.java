@@ -1,4 +1,5 @@
 package io.rondo.tests.processes;
+import io.rondo.testing.Java17;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -38,7 +39,7 @@ final class LakeReaders implements AutoCloseable {
         this.environment = environment;
         this.log = directory.resolve("readers.log");
         this.spark = start(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                Java17.command(),
                 "-Xmx1g",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",

@@ -72,10 +72,13 @@ public final class SharedClassArchive implements TestExecutionListener {
 
     private static void train(Path archive, List<String> jars) throws IOException, InterruptedException {
         Path work = Files.createTempDirectory(archive.getParent(), "training");
-        Path made = work.resolve("classes.jsa");
+        Path made = work.resolve("classes.aot");
         Path log = Path.of(archive + ".log");
         ProcessBuilder builder = new ProcessBuilder(ChildJvm.command(
-                        "-XX:ArchiveClassesAtExit=" + made,
+                        "-XX:AOTCacheOutput=" + made,
+"--add-exports=java.base/sun.nio.ch=ALL-UNNAMED",
+"-XX:+UnlockDiagnosticVMOptions",
+"-XX:-AOTRecordTraining",
                         "-Duser.home=" + work,
                         "-cp",
                         String.join(File.pathSeparator, jars),

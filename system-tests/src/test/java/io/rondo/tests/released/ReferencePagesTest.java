@@ -108,7 +108,7 @@ class ReferencePagesTest {
                 ## Bad arguments, input or programs
 
                 Kind `USER`, exit code 2. The launch scripts report their own refusals as `launch-failed`, for example when they
-                find no Java 17 or cannot build a clone; the message says what to install or which log to read.
+                find no Java 25 or cannot build a clone; the message says what to install or which log to read.
 
                 %s
                 ## No cluster

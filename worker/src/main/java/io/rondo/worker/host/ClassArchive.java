@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The archive of startup classes or the AOT cache that {@code bin/lib/class-archive.sh} made, for JVMs that this one starts. The flags are those of {@code archive_flags} there. */
+/** The AOT cache that {@code bin/lib/class-archive.sh} made, for JVMs that this one starts. The flags are those of {@code archive_flags} there. */
 final class ClassArchive {
     private ClassArchive() {}
 
@@ -18,11 +18,6 @@ final class ClassArchive {
     }
 
     static List<String> flags(String archive) {
-        return archive.endsWith(".aot")
-                ? List.of(
-                        "-XX:AOTCache=" + archive,
-                        "-Xlog:aot*=off:stderr",
-                        "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED")
-                : List.of("-XX:SharedArchiveFile=" + archive);
+        return List.of("-XX:AOTCache=" + archive, "-Xlog:aot*=off:stderr", "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED");
     }
 }

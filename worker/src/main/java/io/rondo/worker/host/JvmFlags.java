@@ -68,9 +68,6 @@ public final class JvmFlags {
         List<String> flags = new ArrayList<>(common(System.getProperty("os.name")));
         flags.addAll(ClassArchive.flags());
         flags.addAll(ScratchDirectories.flagsOfChild());
-        if (Runtime.version().feature() < 25) {
-            flags.addAll(group("before-25"));
-        }
         String logging = System.getProperty(LOGGING); // the same log level as in this process
         if (logging != null) {
             flags.add("-D" + LOGGING + "=" + logging);

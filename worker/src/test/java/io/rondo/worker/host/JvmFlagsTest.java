@@ -78,11 +78,8 @@ class JvmFlagsTest {
     }
 
     @Test
-    void theScriptUsesBothKindsOfArchiveInTheSameWay() throws IOException, InterruptedException {
-        for (String archive : List.of("classes.jsa", "classes.aot")) {
-            assertEquals(
-                    ClassArchive.flags(archive), words("flags=() archive=" + archive + "; archive_flags", "flags"));
-        }
+    void theScriptUsesTheArchiveInTheSameWay() throws IOException, InterruptedException {
+        assertEquals(ClassArchive.flags("classes.aot"), words("flags=() archive=classes.aot; archive_flags", "flags"));
     }
 
     private static List<String> words(String command, String array) throws IOException, InterruptedException {

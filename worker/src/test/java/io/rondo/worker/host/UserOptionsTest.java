@@ -38,7 +38,7 @@ class UserOptionsTest {
     }
 
     private void assertOfScript(String expected, String flags, Map<String, String> variables) throws Exception {
-        String script = ". \"$0\"; java=$1 classpath=. archive=absent.jsa; " + flags
+        String script = ". \"$0\"; java=$1 classpath=. archive=absent.aot; " + flags
                 + "; run -XX:+PrintFlagsFinal -XshowSettings:properties -version";
         assertPrints(
                 expected,
@@ -55,7 +55,7 @@ class UserOptionsTest {
         UserOptions user = new UserOptions(variables, true, JavaOptions.split(ofJob));
         List<String> command = new ArrayList<>(List.of(JAVA));
         command.addAll(new TaskJvm(new TaskMemory.ProcessSize(user.taskHeap(256 << 20), 0, 1), user, false)
-                .options(ClassArchive.flags("absent.jsa")));
+                .options(ClassArchive.flags("absent.aot")));
         command.addAll(List.of("-XX:+PrintFlagsFinal", "-XshowSettings:properties", "-version"));
         assertPrints(expected, variables, command);
     }
@@ -74,7 +74,7 @@ class UserOptionsTest {
         "-Xmn600m, MaxNewSize = 629145600",
         "-XX:TLABSize=1m, TLABSize = 1048576",
         "-XX:-UseCondCardMark, UseCondCardMark = false",
-        "-Dsun.reflect.inflationThreshold=7, inflationThreshold = 7",
+        "-Dio.netty.jfr.enabled=true, jfr.enabled = true",
         "-Xlog:gc, [gc] Using",
         "-Xshare:on, sharing)"
     })

@@ -146,13 +146,11 @@ public final class ProgramPacker implements AutoCloseable {
      */
     private static void requireCompiler(Path program) {
         Path home = Path.of(System.getProperty("java.home"));
-        boolean newer = Runtime.version().feature() > SourceCompiler.RELEASE;
-        if (ModuleLayer.boot().findModule("jdk.compiler").isEmpty()
-                || (newer && !Files.exists(home.resolve("lib/ct.sym")))) {
+        if (ModuleLayer.boot().findModule("jdk.compiler").isEmpty() || !Files.exists(home.resolve("lib/ct.sym"))) {
             throw RondoException.user(
                     "no-compiler",
                     program + " has to be compiled, and the Java in " + home
-                            + " has no compiler. Install a JDK 17 or newer and set JAVA_HOME, or submit a jar.");
+                            + " has no compiler. Install a JDK 25 or newer and set JAVA_HOME, or submit a jar.");
         }
     }
 

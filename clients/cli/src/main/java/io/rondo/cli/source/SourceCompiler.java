@@ -23,10 +23,10 @@ import javax.tools.ToolProvider;
 
 /**
  * Compiles a program's sources with the JDK's compiler, in this process. They may use all of the running Java, but are
- * compiled for an older one if that accepts them, so that they also run on older workers. For one thread at a time.
+ * compiled for an older one if that accepts them, so that they also run on Spark's. For one thread at a time.
  */
 final class SourceCompiler {
-    /** The oldest Java that a cluster may run. */
+    /** The oldest Java that Spark's executors may run. */
     static final int RELEASE = 17;
 
     /** The distance between Java's releases with long-term support. */

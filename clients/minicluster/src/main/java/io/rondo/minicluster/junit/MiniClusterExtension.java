@@ -28,6 +28,7 @@ final class MiniClusterExtension implements ParameterResolver, AfterAllCallback 
         return parameter.getParameter().getType() == Rondo.class ? found.client() : found;
     }
 
+    @SuppressWarnings("deprecation") // JUnit 5, with which users may test, has no other method
     private MiniCluster cluster(ExtensionContext context) {
         MiniClusterTest shape = context.getRequiredTestClass().getAnnotation(MiniClusterTest.class);
         if (shape.shared()) { // annotations are equal if their values are

@@ -161,7 +161,7 @@ public abstract class Command {
     private CommandLine parse(Options options, String[] args) throws ParseException {
         CommandLine line = DefaultParser.builder()
                 .setAllowPartialMatching(false)
-                .build()
+                .get()
                 .parse(options, separated(options, args).toArray(new String[0]), stopAtFirstArgument());
         List<String> words = line.getArgList();
         if (stopAtFirstArgument() && !words.isEmpty() && looksLikeOption(words.get(0)) && !line.hasOption("help")) {
@@ -279,6 +279,7 @@ public abstract class Command {
                 .orElse(".");
     }
 
+    @SuppressWarnings("deprecation") // its successor prints a table of another layout
     private String help(Options options) {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
@@ -309,7 +310,7 @@ public abstract class Command {
 
     public static Option option(String longName, String argument, String description) {
         Option.Builder builder = Option.builder().longOpt(longName).desc(description);
-        return (argument == null ? builder : builder.hasArg().argName(argument)).build();
+        return (argument == null ? builder : builder.hasArg().argName(argument)).get();
     }
 
     /** The value of an option that takes a whole number within bounds. */

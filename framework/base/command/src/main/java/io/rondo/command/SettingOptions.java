@@ -18,7 +18,7 @@ public final class SettingOptions {
                 .hasArg()
                 .argName("rondo.key=value")
                 .desc("a setting; bin/settings prints all of them")
-                .build();
+                .get();
     }
 
     /** The settings that the command line has, with {@code -D} and {@code --cluster}. */

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads values as PostgreSQL prints them under the settings of {@link Snapshot#begin}. */
+/** Reads values as PostgreSQL prints them under the settings of {@link PostgresReading#begin}. */
 final class PostgresTexts {
     private static final Pattern INTERVAL =
             Pattern.compile("(?:(?<years>[+-]?\\d+) years? ?)?(?:(?<months>[+-]?\\d+) mons? ?)?"

@@ -1,4 +1,5 @@
 package io.rondo.tests.spark;
+import io.rondo.testing.Java17;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -114,7 +115,7 @@ final class SparkProcess implements AutoCloseable {
     private static ProcessBuilder sparkSubmit(
             Path home, String scala, String master, List<String> flags, String... options) {
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(home.equals(HOME_3_5) ? Java17.command() : Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + HOME.resolveSibling("java-options"));
         command.add("-XX:+UseSerialGC");
         command.addAll(flags);

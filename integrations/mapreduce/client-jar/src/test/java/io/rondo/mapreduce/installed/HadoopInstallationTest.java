@@ -1,4 +1,5 @@
 package io.rondo.mapreduce.installed;
+import io.rondo.testing.Java17;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -158,7 +159,7 @@ class HadoopInstallationTest {
                 log4j.appender.console.layout=org.apache.log4j.SimpleLayout
                 """);
         List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                hadoop == Hadoop.CURRENT ? Path.of(System.getProperty("java.home"), "bin", "java").toString() : Java17.command(),
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
