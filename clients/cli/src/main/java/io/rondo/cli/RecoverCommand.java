@@ -179,12 +179,11 @@ final class RecoverCommand extends Command {
                 }
             }
             boolean found = new Settlement(sites(), paths, databases).settle(id, order);
-            String done =
-                    switch (order) {
-                        case COMMIT -> "Finished";
-                        case ABORT -> "Undid";
-                        case GIVE_UP -> "Gave up";
-                    };
+            String done = switch (order) {
+                case COMMIT -> "Finished";
+                case ABORT -> "Undid";
+                case GIVE_UP -> "Gave up";
+            };
             return print(Printout.done(
                     found ? done + " the job " + id + "." : "The job " + id + " holds none of these outputs.",
                     new JsonObject().with("settled", found)));

@@ -66,14 +66,13 @@ class NewColumnsTest extends DailyRuns {
                         case "avro" -> Avro.rows(args.get(2), type);
                         default -> Parquet.rows(args.get(2), type);
                     });
-            Output<Object, Record> out =
-                    switch (args.get(3)) {
-                        case "csv" -> Csv.rows(args.get(4));
-                        case "gzip" -> Csv.rows(args.get(4)).compressed("gzip");
-                        case "json" -> Json.rows(args.get(4));
-                        case "avro" -> Avro.rows(args.get(4));
-                        default -> Parquet.rows(args.get(4));
-                    };
+            Output<Object, Record> out = switch (args.get(3)) {
+                case "csv" -> Csv.rows(args.get(4));
+                case "gzip" -> Csv.rows(args.get(4)).compressed("gzip");
+                case "json" -> Json.rows(args.get(4));
+                case "avro" -> Avro.rows(args.get(4));
+                default -> Parquet.rows(args.get(4));
+            };
             out = args.get(0).endsWith("+") ? out.addingColumns() : out;
             if (args.get(3).equals("days")) {
                 rows.write(out, "day", row -> 7);

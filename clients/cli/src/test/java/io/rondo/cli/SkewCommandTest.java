@@ -78,29 +78,24 @@ class SkewCommandTest {
             Dataset<?, Sale> sales = plan.read(Range.of(rows, 2))
                     .mapWithKey((Long id, Void none) ->
                             id % 2 == 0 ? new Sale(id, HOSTILE, null) : new Sale(id, "s" + id % 5_000, id % 5_000));
-            Dataset<?, Long> result =
-                    switch (args.get(0)) {
-                        case "join" -> sales.leftJoin(others(plan), Sale::shop, Sale::shop, (sale, other) -> sale.id());
-                        case "null" ->
-                            sales.leftJoin(others(plan), Sale::customer, Sale::customer, (sale, other) -> sale.id());
-                        case "record" ->
-                            others(plan)
-                                    .fullJoin(
-                                            sales,
-                                            (Sale sale) -> new Shop(sale.shop(), 2),
-                                            (Sale sale) -> new Shop(sale.shop(), 2),
-                                            (other, sale) -> 1L);
-                        case "sort" -> sales.sortedBy(Sale::customer).map(Sale::id);
-                        case "window" ->
-                            sales.groupBy(Sale::shop).sortedBy(Sale::id).rowNumber((sale, number) -> number);
-                        case "reduce" ->
-                            sales.keyBy(Sale::shop).map((Sale sale) -> 1L).reduce(Count.class);
-                        case "touchy" ->
-                            sales.groupBy((Sale sale) ->
-                                            sale.customer() == null ? Touchy.FREQUENT : new Touchy(sale.id()))
-                                    .mapGroups(group -> 1L);
-                        default -> sales.leftJoin(others(plan), Sale::id, Sale::id, (sale, other) -> sale.id());
-                    };
+            Dataset<?, Long> result = switch (args.get(0)) {
+                case "join" -> sales.leftJoin(others(plan), Sale::shop, Sale::shop, (sale, other) -> sale.id());
+                case "null" -> sales.leftJoin(others(plan), Sale::customer, Sale::customer, (sale, other) -> sale.id());
+                case "record" ->
+                    others(plan)
+                            .fullJoin(
+                                    sales,
+                                    (Sale sale) -> new Shop(sale.shop(), 2),
+                                    (Sale sale) -> new Shop(sale.shop(), 2),
+                                    (other, sale) -> 1L);
+                case "sort" -> sales.sortedBy(Sale::customer).map(Sale::id);
+                case "window" -> sales.groupBy(Sale::shop).sortedBy(Sale::id).rowNumber((sale, number) -> number);
+                case "reduce" -> sales.keyBy(Sale::shop).map((Sale sale) -> 1L).reduce(Count.class);
+                case "touchy" ->
+                    sales.groupBy((Sale sale) -> sale.customer() == null ? Touchy.FREQUENT : new Touchy(sale.id()))
+                            .mapGroups(group -> 1L);
+                default -> sales.leftJoin(others(plan), Sale::id, Sale::id, (sale, other) -> sale.id());
+            };
             result.write(Text.values(args.get(2)));
         }
 

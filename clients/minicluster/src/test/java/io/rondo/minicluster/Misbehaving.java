@@ -64,13 +64,12 @@ public final class Misbehaving implements Program {
     public void define(Plan plan, Args args) {
         plan.output("aside", Text.table(args.get(1) + "-aside"));
         Dataset<String, Long> ones = plan.read(Text.lines(args.get(0))).map(Ones.class);
-        Dataset<String, Long> counts =
-                switch (Next.valueOf(args.get(2))) {
-                    case COMBINER ->
-                        ones.combineWith(new Sum(Where.COMBINER)).reducers(1).reduce(new Sum(Where.REDUCE));
-                    case OUTPUT -> ones;
-                    case COLUMNS -> ones.filter(one -> one > 0).fold(Long::sum);
-                };
+        Dataset<String, Long> counts = switch (Next.valueOf(args.get(2))) {
+            case COMBINER ->
+                ones.combineWith(new Sum(Where.COMBINER)).reducers(1).reduce(new Sum(Where.REDUCE));
+            case OUTPUT -> ones;
+            case COLUMNS -> ones.filter(one -> one > 0).fold(Long::sum);
+        };
         counts.write(Text.table(args.get(1)));
     }
 

@@ -137,13 +137,12 @@ public final class WebServer implements AutoCloseable {
 
     /** The page of an outage is live, so it turns into the wanted one when the cluster is back. */
     private static Page page(HttpError refusal) {
-        String title =
-                switch (refusal.status()) {
-                    case 401, 403 -> "Not allowed";
-                    case 404 -> "Not found";
-                    case 503 -> "The cluster does not answer";
-                    default -> "Not served";
-                };
+        String title = switch (refusal.status()) {
+            case 401, 403 -> "Not allowed";
+            case 404 -> "Not found";
+            case 503 -> "The cluster does not answer";
+            default -> "Not served";
+        };
         return Page.of(
                 null,
                 title,

@@ -46,16 +46,14 @@ public record Recovered(
                 .map(OutputTarget::place)
                 .map(Recovery::readable)
                 .collect(Collectors.joining(", "));
-        String line =
-                switch (outcome) {
-                    case FINISHED ->
-                        "Finished a run of " + run.name() + " that died after its commit: " + outputs + ".";
-                    case LOST ->
-                        "Gave up a run of " + run.name() + " whose files were lost after its commit, so the job has"
-                                + " to run again: " + outputs + ".";
-                    case UNDONE -> "Undid a run of " + run.name() + " that died before its commit: " + outputs + ".";
-                    case RUNNING -> "A run of " + run.name() + " is alive, and is left alone: " + outputs + ".";
-                };
+        String line = switch (outcome) {
+            case FINISHED -> "Finished a run of " + run.name() + " that died after its commit: " + outputs + ".";
+            case LOST ->
+                "Gave up a run of " + run.name() + " whose files were lost after its commit, so the job has"
+                        + " to run again: " + outputs + ".";
+            case UNDONE -> "Undid a run of " + run.name() + " that died before its commit: " + outputs + ".";
+            case RUNNING -> "A run of " + run.name() + " is alive, and is left alone: " + outputs + ".";
+        };
         return ControlCharacters.escaped(
                 leftovers.isEmpty()
                         ? line

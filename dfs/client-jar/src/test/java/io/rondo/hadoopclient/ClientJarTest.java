@@ -1,11 +1,11 @@
 package io.rondo.hadoopclient;
-import io.rondo.testing.Java17;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ThreadCluster;
+import io.rondo.testing.Java17;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,7 +80,10 @@ class ClientJarTest {
                 .getLocation()
                 .getPath();
         List<String> command = new ArrayList<>(List.of(
-                hadoop == Hadoop.CURRENT ? Path.of(System.getProperty("java.home"), "bin", "java").toString() : Java17.command(),
+                hadoop == Hadoop.CURRENT
+                        ? Path.of(System.getProperty("java.home"), "bin", "java")
+                                .toString()
+                        : Java17.command(),
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC"));

@@ -1,5 +1,4 @@
 package io.rondo.benchmarks;
-import java.util.Set;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.rondo.benchmarks.cluster.StandingCluster;
@@ -9,6 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Creates the command of each system for a program and its inputs. */

@@ -46,13 +46,12 @@ record NumberFormat(Kind kind, String digits) {
     static NumberFormat builtIn(int id) {
         boolean date =
                 (id >= 14 && id <= 17) || (id >= 27 && id <= 36) || (id >= 50 && id <= 58) || (id >= 71 && id <= 81);
-        Kind kind =
-                switch (id) {
-                    case 18, 19, 20, 21, 45, 47 -> Kind.TIME;
-                    case 22 -> Kind.TIMESTAMP;
-                    case 46 -> Kind.DURATION;
-                    default -> date ? Kind.DATE : Kind.NUMBER;
-                };
+        Kind kind = switch (id) {
+            case 18, 19, 20, 21, 45, 47 -> Kind.TIME;
+            case 22 -> Kind.TIMESTAMP;
+            case 46 -> Kind.DURATION;
+            default -> date ? Kind.DATE : Kind.NUMBER;
+        };
         return new NumberFormat(kind, "");
     }
 

@@ -141,13 +141,12 @@ class EveryCommandTest {
             return "a refusal";
         }
         String action = step.arguments().split(" ", 2)[0];
-        String form =
-                switch (step.command()) {
-                    case "fs" -> document.path("entries").isEmpty() ? "" : " " + action;
-                    case "show", "copy" -> "";
-                    case "submit" -> document.has("jobs") ? " of a workflow" : "";
-                    default -> " " + action;
-                };
+        String form = switch (step.command()) {
+            case "fs" -> document.path("entries").isEmpty() ? "" : " " + action;
+            case "show", "copy" -> "";
+            case "submit" -> document.has("jobs") ? " of a workflow" : "";
+            default -> " " + action;
+        };
         return step.command() + form + (step.exit() == 0 ? "" : ", failed");
     }
 

@@ -1,11 +1,11 @@
 package io.rondo.tests.faults;
-import io.rondo.testing.Java17;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.testing.Java17;
 import io.rondo.tests.faults.Daemon.Kind;
 import io.rondo.tests.faults.FaultCase.Outputs;
 import java.io.IOException;

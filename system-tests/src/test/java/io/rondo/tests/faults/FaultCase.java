@@ -55,12 +55,11 @@ record FaultCase(
 
     @Override
     public String toString() {
-        String whose =
-                switch (victim) {
-                    case ITSELF -> "";
-                    case LEADING_MASTER -> ", to the leading master";
-                    case NAMESPACE_LEADER -> ", to the namespace leader";
-                };
+        String whose = switch (victim) {
+            case ITSELF -> "";
+            case LEADING_MASTER -> ", to the leading master";
+            case NAMESPACE_LEADER -> ", to the namespace leader";
+        };
         return row + " " + fault + " at " + point + " of a " + at + (which > 1 ? " (number " + which + ")" : "") + whose
                 + ", outputs " + outputs.name().toLowerCase(Locale.ROOT) + (failing ? ", job fails" : "");
     }

@@ -115,12 +115,11 @@ final class FaultRun {
 
     /** Applies the fault; called on the thread that reached the point. */
     private void applyFault(Daemon arriving) {
-        Daemon target =
-                switch (what.victim()) {
-                    case ITSELF -> arriving;
-                    case LEADING_MASTER -> cluster.leader(Kind.MASTER);
-                    case NAMESPACE_LEADER -> cluster.leader(Kind.NODE);
-                };
+        Daemon target = switch (what.victim()) {
+            case ITSELF -> arriving;
+            case LEADING_MASTER -> cluster.leader(Kind.MASTER);
+            case NAMESPACE_LEADER -> cluster.leader(Kind.NODE);
+        };
         victim = target;
         switch (what.fault()) {
             case KILL -> cluster.kill(target);

@@ -206,12 +206,11 @@ class CopyCatalogTest extends ReadDatabases {
     @EnumSource
     void theSourcesOwnSchemaTakesTheCopyAndThenNewRows(Product chosen) throws Exception {
         use(chosen);
-        String id =
-                switch (product) {
-                    case POSTGRES -> "serial";
-                    case MARIADB, MYSQL -> "int AUTO_INCREMENT";
-                    case SQLITE -> "integer";
-                };
+        String id = switch (product) {
+            case POSTGRES -> "serial";
+            case MARIADB, MYSQL -> "int AUTO_INCREMENT";
+            case SQLITE -> "integer";
+        };
         String table = "CREATE TABLE t (id " + id + " PRIMARY KEY, boss int, v int,"
                 + " twice int GENERATED ALWAYS AS (2 * v) STORED, FOREIGN KEY (boss) REFERENCES t (id))";
         run(to, table);

@@ -154,50 +154,45 @@ class CopyRoundTripTest extends CopyCommands {
 
     private static void export(Kind kind, List<Column> columns, Path file) throws Exception {
         boolean csv = file.toString().endsWith(".csv");
-        List<String> lines =
-                switch (kind) {
-                    case POSTGRES ->
-                        databases.client(
+        List<String> lines = switch (kind) {
+            case POSTGRES ->
+                databases.client(
+                        kind,
+                        "SET TimeZone = 'Asia/Kolkata';"
+                                + (csv
+                                        ? "COPY awkward TO STDOUT CSV HEADER;"
+                                        : "SELECT row_to_json(awkward) FROM awkward;"));
+            case MARIADB ->
+                csv
+                        ? databases.mariaDb().batch("etl", "SET time_zone = '+00:00'; SELECT * FROM awkward;")
+                        : databases.client(
                                 kind,
-                                "SET TimeZone = 'Asia/Kolkata';"
-                                        + (csv
-                                                ? "COPY awkward TO STDOUT CSV HEADER;"
-                                                : "SELECT row_to_json(awkward) FROM awkward;"));
-                    case MARIADB ->
-                        csv
-                                ? databases.mariaDb().batch("etl", "SET time_zone = '+00:00'; SELECT * FROM awkward;")
-                                : databases.client(
-                                        kind,
-                                        "SELECT JSON_OBJECT('id', id, "
-                                                + joined(
-                                                        columns,
-                                                        column -> "'" + column.name() + "', " + forJson(column))
-                                                + ") FROM awkward;");
-                    case SQLITE ->
-                        databases.client(
-                                kind,
-                                ".nullvalue ''\n.headers on\n.mode " + (csv ? "csv" : "json")
-                                        + "\nSELECT * FROM awkward;");
-                };
+                                "SELECT JSON_OBJECT('id', id, "
+                                        + joined(columns, column -> "'" + column.name() + "', " + forJson(column))
+                                        + ") FROM awkward;");
+            case SQLITE ->
+                databases.client(
+                        kind,
+                        ".nullvalue ''\n.headers on\n.mode " + (csv ? "csv" : "json") + "\nSELECT * FROM awkward;");
+        };
         Files.write(file, lines);
     }
 
     private static String differs(Kind kind, Column column) {
         boolean json = column.type().equals("json");
-        String test =
-                switch (kind) {
-                    case POSTGRES ->
-                        json
-                                ? "a.%1$s::jsonb IS DISTINCT FROM b.%1$s::jsonb"
-                                : column.type().matches("xml|point|interval")
-                                        ? "a.%1$s::text IS DISTINCT FROM b.%1$s::text"
-                                        : "a.%1$s IS DISTINCT FROM b.%1$s";
-                    case MARIADB ->
-                        json
-                                ? "NOT JSON_NORMALIZE(a.%1$s) <=> JSON_NORMALIZE(b.%1$s)"
-                                : "NOT (a.%1$s <=> b.%1$s AND BINARY a.%1$s <=> BINARY b.%1$s)";
-                    case SQLITE -> "a.%1$s IS NOT b.%1$s";
-                };
+        String test = switch (kind) {
+            case POSTGRES ->
+                json
+                        ? "a.%1$s::jsonb IS DISTINCT FROM b.%1$s::jsonb"
+                        : column.type().matches("xml|point|interval")
+                                ? "a.%1$s::text IS DISTINCT FROM b.%1$s::text"
+                                : "a.%1$s IS DISTINCT FROM b.%1$s";
+            case MARIADB ->
+                json
+                        ? "NOT JSON_NORMALIZE(a.%1$s) <=> JSON_NORMALIZE(b.%1$s)"
+                        : "NOT (a.%1$s <=> b.%1$s AND BINARY a.%1$s <=> BINARY b.%1$s)";
+            case SQLITE -> "a.%1$s IS NOT b.%1$s";
+        };
         return " FROM awkward a LEFT JOIN back b ON a.id = b.id WHERE b.id IS NULL OR " + test.formatted(column.name());
     }
 

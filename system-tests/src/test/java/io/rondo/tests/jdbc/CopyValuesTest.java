@@ -573,12 +573,11 @@ class CopyValuesTest extends CopyCommands {
     @ParameterizedTest
     @EnumSource
     void replacingRowsKeepsColumnsDefaultsAndKeys(Kind kind) throws Exception {
-        String key =
-                switch (kind) {
-                    case POSTGRES -> "serial PRIMARY KEY";
-                    case MARIADB -> "int AUTO_INCREMENT PRIMARY KEY";
-                    case SQLITE -> "integer PRIMARY KEY";
-                };
+        String key = switch (kind) {
+            case POSTGRES -> "serial PRIMARY KEY";
+            case MARIADB -> "int AUTO_INCREMENT PRIMARY KEY";
+            case SQLITE -> "integer PRIMARY KEY";
+        };
         sql(
                 kind,
                 "CREATE TABLE stock (id " + key

@@ -116,19 +116,18 @@ public final class WrittenDatabases implements AutoCloseable {
 
     public Schema newSchema(Kind kind) throws Exception {
         String name = kind == Kind.SQLITE ? directory.resolve(schemas++ + ".db").toString() : "test" + schemas++;
-        String url =
-                switch (kind) {
-                    case POSTGRES -> plain().newSchema(name);
-                    case POSTGRES_XA -> preparing().newSchema(name);
-                    case POSTGRES_PUBLISHED -> {
-                        String published = inDatabase("published", plain().url());
-                        Postgres.sql(published, "CREATE SCHEMA " + name);
-                        yield published + "&currentSchema=" + name;
-                    }
-                    case MARIADB -> mariaDb().newSchema(name);
-                    case MARIADB_AS_MYSQL -> mariaDb().newSchema(name) + "&useMysqlMetadata=true";
-                    case SQLITE -> "jdbc:sqlite:" + name + "?foreign_keys=true&synchronous=off";
-                };
+        String url = switch (kind) {
+            case POSTGRES -> plain().newSchema(name);
+            case POSTGRES_XA -> preparing().newSchema(name);
+            case POSTGRES_PUBLISHED -> {
+                String published = inDatabase("published", plain().url());
+                Postgres.sql(published, "CREATE SCHEMA " + name);
+                yield published + "&currentSchema=" + name;
+            }
+            case MARIADB -> mariaDb().newSchema(name);
+            case MARIADB_AS_MYSQL -> mariaDb().newSchema(name) + "&useMysqlMetadata=true";
+            case SQLITE -> "jdbc:sqlite:" + name + "?foreign_keys=true&synchronous=off";
+        };
         return new Schema(kind, name, url);
     }
 

@@ -364,12 +364,11 @@ class GarbageAfterKillsTest {
         });
         written.forEach((path, told) -> {
             Optional<Long> length = Optional.ofNullable(there.get(path)).map(PathStatus::length);
-            boolean right =
-                    switch (told.fate()) {
-                        case HELD -> length.isPresent() && length.get() >= told.acknowledged();
-                        case OPEN -> true;
-                        case GONE -> length.isEmpty();
-                    };
+            boolean right = switch (told.fate()) {
+                case HELD -> length.isPresent() && length.get() >= told.acknowledged();
+                case OPEN -> true;
+                case GONE -> length.isEmpty();
+            };
             assertTrue(right, () -> path + " was " + told + " and has " + length + ", seed " + SEED);
         });
     }

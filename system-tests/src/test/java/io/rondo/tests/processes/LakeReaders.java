@@ -1,10 +1,10 @@
 package io.rondo.tests.processes;
-import io.rondo.testing.Java17;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import io.rondo.testing.Java17;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;

@@ -76,9 +76,9 @@ public final class SharedClassArchive implements TestExecutionListener {
         Path log = Path.of(archive + ".log");
         ProcessBuilder builder = new ProcessBuilder(ChildJvm.command(
                         "-XX:AOTCacheOutput=" + made,
-"--add-exports=java.base/sun.nio.ch=ALL-UNNAMED",
-"-XX:+UnlockDiagnosticVMOptions",
-"-XX:-AOTRecordTraining",
+                        "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-AOTRecordTraining",
                         "-Duser.home=" + work,
                         "-cp",
                         String.join(File.pathSeparator, jars),

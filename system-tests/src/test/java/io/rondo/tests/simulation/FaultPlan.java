@@ -77,15 +77,14 @@ record FaultPlan(List<InjectedFault> faults) {
         boolean link = kind == Kind.LINK_CUT || kind == Kind.LINK_CUT_ONE_WAY || kind == Kind.SLOW;
         // Most faults are short, so that sessions survive them.
         int millis = 50 + random.nextInt(random.nextInt(3) == 0 ? MAX_MILLIS : MAX_MILLIS / 5);
-        int degree =
-                switch (kind) {
-                    case POWER_LOST_IN_A_WRITE -> 1 + random.nextInt(MAX_CHANGES);
-                    case UNRELIABLE -> 3 + random.nextInt(20);
-                    case SLOW -> 20 + random.nextInt(2_000);
-                    case CLOCK_JUMPED -> random.nextInt(7_200_000) - 3_600_000;
-                    case SPLIT, CLOGGED -> 1 + random.nextInt(Integer.MAX_VALUE - 1);
-                    default -> 0;
-                };
+        int degree = switch (kind) {
+            case POWER_LOST_IN_A_WRITE -> 1 + random.nextInt(MAX_CHANGES);
+            case UNRELIABLE -> 3 + random.nextInt(20);
+            case SLOW -> 20 + random.nextInt(2_000);
+            case CLOCK_JUMPED -> random.nextInt(7_200_000) - 3_600_000;
+            case SPLIT, CLOGGED -> 1 + random.nextInt(Integer.MAX_VALUE - 1);
+            default -> 0;
+        };
         return new InjectedFault(at, kind, victim, link ? other(random, victim, allNames) : "", millis, degree);
     }
 

@@ -170,22 +170,21 @@ final class CallWriter {
     private String mapper() {
         leaves = key.type().boxed;
         String emitKey = "out.emit(" + value().value(key) + ", ";
-        String members =
-                switch (dice.below(3)) {
-                    case 0 -> """
+        String members = switch (dice.below(3)) {
+            case 0 -> """
                         Counter calls;
                         public void setup(TaskContext context) { calls = context.counter("random", "mapped"); }
                         public void map(Object k, IN v, EMITTER out) { calls.add(1); if (%s) %s%s); }
                         """.formatted(value().test(), emitKey, made(value()));
-                    case 1 -> """
+            case 1 -> """
                         public void map(Object k, IN v, EMITTER out) { %sv); %s if (%s) %1$sv); }
                         """.formatted(emitKey, scrambling(), value().test());
-                    default -> """
+            default -> """
                         final List<IN> kept = new ArrayList<>();
                         public void map(Object k, IN v, EMITTER out) { kept.add(v); if (kept.size() > %d) cleanup(out); }
                         public void cleanup(EMITTER out) { for (IN v : kept) %sv); kept.clear(); }
                         """.formatted(dice.pick(2, 2_000), emitKey);
-                };
+        };
         String types = leaves + ", " + result.name();
         String given = dice.oneIn(2) ? "M.class" : "new M(), %s.class, %s.class".formatted(leaves, result.name());
         return "class M implements Mapper<Object, %s, %s> {\n%s}\nreturn in.map(%s);"

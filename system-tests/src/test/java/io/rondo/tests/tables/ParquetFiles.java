@@ -46,20 +46,19 @@ final class ParquetFiles {
     }
 
     private static String column(String name, Field field, Dice dice) {
-        String form =
-                switch (field.type()) {
-                    case BOOLEAN, FLOAT, DOUBLE -> field.type().primitive + " %s;";
-                    case BYTE, SHORT, INT -> "int32 %s;";
-                    case LONG -> "int64 %s;";
-                    case CHAR, STRING, COLOR -> "binary %s (STRING);";
-                    case DATE -> "int32 %s (DATE);";
-                    case INSTANT -> "int64 %s (TIMESTAMP(MILLIS,true));";
-                    case DECIMAL -> "int64 %s (DECIMAL(12,2));";
-                    case BYTES -> "binary %s;";
-                    case POINT -> "group %s { required int32 x; optional binary label (STRING); }";
-                    case CELL -> "group %s { required int64 row; optional int32 column; }";
-                    case WORDS -> "group %s (LIST) { repeated group list { optional binary element (STRING); } }";
-                };
+        String form = switch (field.type()) {
+            case BOOLEAN, FLOAT, DOUBLE -> field.type().primitive + " %s;";
+            case BYTE, SHORT, INT -> "int32 %s;";
+            case LONG -> "int64 %s;";
+            case CHAR, STRING, COLOR -> "binary %s (STRING);";
+            case DATE -> "int32 %s (DATE);";
+            case INSTANT -> "int64 %s (TIMESTAMP(MILLIS,true));";
+            case DECIMAL -> "int64 %s (DECIMAL(12,2));";
+            case BYTES -> "binary %s;";
+            case POINT -> "group %s { required int32 x; optional binary label (STRING); }";
+            case CELL -> "group %s { required int64 row; optional int32 column; }";
+            case WORDS -> "group %s (LIST) { repeated group list { optional binary element (STRING); } }";
+        };
         return (field.nullable() || dice.oneIn(2) ? "optional " : "required ") + form.formatted(name);
     }
 

@@ -18,6 +18,7 @@ final class ClassArchive {
     }
 
     static List<String> flags(String archive) {
-        return List.of("-XX:AOTCache=" + archive, "-Xlog:aot*=off:stderr", "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED");
+        return List.of(
+                "-XX:AOTCache=" + archive, "-Xlog:aot*=off:stderr", "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED");
     }
 }

@@ -99,15 +99,14 @@ class IncrementalTest {
         public void define(Plan plan, Args args) {
             Dataset<String, String> facts = plan.read(Text.lines(args.get(0))).keyBy(line -> line.substring(0, 1));
             Dataset<String, String> names = plan.read(Text.lines(args.get(1))).keyBy(line -> line.substring(0, 1));
-            Dataset<String, String> enriched =
-                    switch (args.get(2)) {
-                        case "join" -> facts.join(names, (fact, name) -> fact + " " + name);
-                        case "fullJoin" -> facts.fullJoin(names, (fact, name) -> fact + " " + name);
-                        default -> {
-                            Lookup<String, String> table = names.lookup();
-                            yield facts.mapWithKey((key, fact) -> fact + " " + table.get(key));
-                        }
-                    };
+            Dataset<String, String> enriched = switch (args.get(2)) {
+                case "join" -> facts.join(names, (fact, name) -> fact + " " + name);
+                case "fullJoin" -> facts.fullJoin(names, (fact, name) -> fact + " " + name);
+                default -> {
+                    Lookup<String, String> table = names.lookup();
+                    yield facts.mapWithKey((key, fact) -> fact + " " + table.get(key));
+                }
+            };
             enriched.write(Text.values(args.get(3)));
         }
     }

@@ -83,15 +83,14 @@ class CarelessProgramsTest {
         public void define(Plan plan, Args args) {
             var lines = plan.read(Text.lines(args.get(1)));
             Random random = new Random(42);
-            var values =
-                    switch (args.get(0)) {
-                        case "flag" -> lines.map(AfterHeader.class);
-                        case "sample" -> lines.map(Sample.class);
-                        case "cleanup" -> lines.map(Longest.class);
-                        case "command" ->
-                            lines.pipe("tail -n +2").keyBy(line -> "result").map(line -> 1L);
-                        default -> lines.keyBy(line -> "result").map(line -> (long) random.nextInt(100));
-                    };
+            var values = switch (args.get(0)) {
+                case "flag" -> lines.map(AfterHeader.class);
+                case "sample" -> lines.map(Sample.class);
+                case "cleanup" -> lines.map(Longest.class);
+                case "command" ->
+                    lines.pipe("tail -n +2").keyBy(line -> "result").map(line -> 1L);
+                default -> lines.keyBy(line -> "result").map(line -> (long) random.nextInt(100));
+            };
             values.fold(Long::sum).write(Text.values(args.get(2)));
         }
     }

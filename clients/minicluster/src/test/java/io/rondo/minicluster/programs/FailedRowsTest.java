@@ -45,46 +45,40 @@ class FailedRowsTest {
         @Override
         public void define(Plan plan, Args args) {
             String in = args.get(1);
-            Dataset<Long, Row> rows =
-                    switch (args.get(0)) {
-                        case "text" ->
-                            plan.read(Text.lines(in))
-                                    .filter(line -> !line.startsWith("id"))
-                                    .map(line -> checked(new Row(Long.parseLong(line.split(",", -1)[0]), line)));
-                        case "parquet" -> plan.read(Parquet.rows(in, Row.class)).map(Fails::checked);
-                        case "join" -> {
-                            Dataset<Long, Row> all =
-                                    plan.read(Csv.rows(in, Row.class)).keyBy(Row::id);
-                            yield all.leftJoin(
-                                    all.filter(row -> row.id != BAD), (left, right) -> new Row(left.id, right.text));
-                        }
-                        case "numbered" ->
-                            plan.read(Csv.rows(in, Row.class))
-                                    .sortedBy(Row::text)
-                                    .rowNumber((row, number) -> checked(row));
-                        case "ranked" ->
-                            plan.read(Csv.rows(in, Row.class))
-                                    .groupBy(row -> row.id % 2)
-                                    .sortedBy(Row::text)
-                                    .rank((row, rank) -> checked(row));
-                        case "lagged" ->
-                            plan.read(Csv.rows(in, Row.class))
-                                    .groupBy(row -> row.id % 2)
-                                    .sortedBy(Row::text)
-                                    .lag(1, (row, before) -> checked(row));
-                        case "asof" -> {
-                            Dataset<Long, Row> all =
-                                    plan.read(Csv.rows(in, Row.class)).keyBy(Row::id);
-                            yield all.asofLeftJoin(
-                                    all.filter(row -> row.id != BAD),
-                                    Row::id,
-                                    Row::id,
-                                    Row::id,
-                                    Row::id,
-                                    (left, right) -> new Row(left.id, right.text));
-                        }
-                        default -> plan.read(Csv.rows(in, Row.class)).map(Fails::checked);
-                    };
+            Dataset<Long, Row> rows = switch (args.get(0)) {
+                case "text" ->
+                    plan.read(Text.lines(in))
+                            .filter(line -> !line.startsWith("id"))
+                            .map(line -> checked(new Row(Long.parseLong(line.split(",", -1)[0]), line)));
+                case "parquet" -> plan.read(Parquet.rows(in, Row.class)).map(Fails::checked);
+                case "join" -> {
+                    Dataset<Long, Row> all = plan.read(Csv.rows(in, Row.class)).keyBy(Row::id);
+                    yield all.leftJoin(all.filter(row -> row.id != BAD), (left, right) -> new Row(left.id, right.text));
+                }
+                case "numbered" ->
+                    plan.read(Csv.rows(in, Row.class)).sortedBy(Row::text).rowNumber((row, number) -> checked(row));
+                case "ranked" ->
+                    plan.read(Csv.rows(in, Row.class))
+                            .groupBy(row -> row.id % 2)
+                            .sortedBy(Row::text)
+                            .rank((row, rank) -> checked(row));
+                case "lagged" ->
+                    plan.read(Csv.rows(in, Row.class))
+                            .groupBy(row -> row.id % 2)
+                            .sortedBy(Row::text)
+                            .lag(1, (row, before) -> checked(row));
+                case "asof" -> {
+                    Dataset<Long, Row> all = plan.read(Csv.rows(in, Row.class)).keyBy(Row::id);
+                    yield all.asofLeftJoin(
+                            all.filter(row -> row.id != BAD),
+                            Row::id,
+                            Row::id,
+                            Row::id,
+                            Row::id,
+                            (left, right) -> new Row(left.id, right.text));
+                }
+                default -> plan.read(Csv.rows(in, Row.class)).map(Fails::checked);
+            };
             rows.write(Csv.rows(args.get(2)));
         }
 

@@ -321,18 +321,17 @@ class OneMeaningTest {
         @Override
         public void define(Plan plan, Args args) {
             Parser parser = new Parser();
-            Function1<Row, Long> number =
-                    switch (args.get(2)) {
-                        case "static object" -> row -> CALLS.incrementAndGet();
-                        case "static field" -> row -> ++rows;
-                        case "static method" -> row -> next();
-                        case "statistics" ->
-                            row -> {
-                                next();
-                                return row.id;
-                            };
-                        default -> row -> parser.number(row.text);
+            Function1<Row, Long> number = switch (args.get(2)) {
+                case "static object" -> row -> CALLS.incrementAndGet();
+                case "static field" -> row -> ++rows;
+                case "static method" -> row -> next();
+                case "statistics" ->
+                    row -> {
+                        next();
+                        return row.id;
                     };
+                default -> row -> parser.number(row.text);
+            };
             plan.read(Csv.rows(args.get(0), Row.class)).map(number).write(Text.values(args.get(1)));
         }
     }
@@ -363,46 +362,42 @@ class OneMeaningTest {
         @Override
         public void define(Plan plan, Args args) {
             Dataset<Long, Row> rows = plan.read(Csv.rows(args.get(0), Row.class));
-            Dataset<Long, Hit> sorted =
-                    switch (args.get(2)) {
-                        case "calls" ->
-                            rows.map(row -> {
-                                        CALLS.incrementAndGet();
-                                        return new Hit(row.id);
-                                    })
-                                    .sortedBy(Hit::id);
-                        case "compares what it captures" -> {
-                            Hit none = new Hit(0);
-                            yield rows.map(row -> row.id % 3 == 0 ? none : new Hit(row.id))
-                                    .sortedBy(Hit::id)
-                                    .filter(hit -> hit != none);
-                        }
-                        case "ranks" ->
-                            rows.groupBy(row -> row.id > 2000 ? 1L : 0L)
-                                    .sortedBy(row -> {
-                                        CALLS.incrementAndGet();
-                                        return row.id > 1000;
-                                    })
-                                    .rank((row, place) -> new Hit(place));
-                        case "ranks of parts" ->
-                            rows.filter(row -> row.id < 9)
-                                    .groupBy(row -> 0L)
-                                    .sortedBy(row -> row.id / 3)
-                                    .splitWhen((row, next) -> next.id == 5)
-                                    .rank((row, place) -> new Hit(place));
-                        case "own equals" ->
-                            rows.map(row -> new Word(row.text))
-                                    .distinct()
-                                    .map(word -> new Hit(0))
-                                    .keyBy(Hit::id);
-                        case "folds" -> rows.map(Hit::of).groupBy(hit -> 0L).fold(Hit::plus);
-                        case "compares" -> rows.map(Hit::of).sortedBy(Hit::id).filter(Hit::isValid);
-                        default ->
-                            rows.map(Hit::of)
-                                    .filter(Hit::isValid)
-                                    .sortedBy(Hit::id)
-                                    .filter(Hit::isValid);
-                    };
+            Dataset<Long, Hit> sorted = switch (args.get(2)) {
+                case "calls" ->
+                    rows.map(row -> {
+                                CALLS.incrementAndGet();
+                                return new Hit(row.id);
+                            })
+                            .sortedBy(Hit::id);
+                case "compares what it captures" -> {
+                    Hit none = new Hit(0);
+                    yield rows.map(row -> row.id % 3 == 0 ? none : new Hit(row.id))
+                            .sortedBy(Hit::id)
+                            .filter(hit -> hit != none);
+                }
+                case "ranks" ->
+                    rows.groupBy(row -> row.id > 2000 ? 1L : 0L)
+                            .sortedBy(row -> {
+                                CALLS.incrementAndGet();
+                                return row.id > 1000;
+                            })
+                            .rank((row, place) -> new Hit(place));
+                case "ranks of parts" ->
+                    rows.filter(row -> row.id < 9)
+                            .groupBy(row -> 0L)
+                            .sortedBy(row -> row.id / 3)
+                            .splitWhen((row, next) -> next.id == 5)
+                            .rank((row, place) -> new Hit(place));
+                case "own equals" ->
+                    rows.map(row -> new Word(row.text))
+                            .distinct()
+                            .map(word -> new Hit(0))
+                            .keyBy(Hit::id);
+                case "folds" -> rows.map(Hit::of).groupBy(hit -> 0L).fold(Hit::plus);
+                case "compares" -> rows.map(Hit::of).sortedBy(Hit::id).filter(Hit::isValid);
+                default ->
+                    rows.map(Hit::of).filter(Hit::isValid).sortedBy(Hit::id).filter(Hit::isValid);
+            };
             sorted.map(Hit::id).write(Text.table(args.get(1)));
         }
     }

@@ -143,12 +143,11 @@ final class ProgramSource {
             key = any(3);
         }
         Type value = any(2);
-        String steps =
-                switch (shape) {
-                    case GROUPS -> ".reduce(Numbers.class)";
-                    case SORTED_GROUPS -> ".groupBy(\"c0\").reduce(Numbers.class)";
-                    case TOTAL_ORDER -> ".sorted()";
-                };
+        String steps = switch (shape) {
+            case GROUPS -> ".reduce(Numbers.class)";
+            case SORTED_GROUPS -> ".groupBy(\"c0\").reduce(Numbers.class)";
+            case TOTAL_ORDER -> ".sorted()";
+        };
         String item = shape == Shape.TOTAL_ORDER ? "Long" : "Item";
         return """
                 import static io.rondo.minicluster.programs.RandomValues.*;

@@ -48,13 +48,12 @@ class RejectedRowsTest {
     void writeSales() throws IOException {
         StringBuilder text = new StringBuilder("line,shop,code,unused\n");
         for (int line = 2; line <= LINES; line++) {
-            String rest =
-                    switch (line % 300) {
-                        case 0 -> ",1,7,oops";
-                        case 100 -> ",0,7,";
-                        case 200 -> ",1";
-                        default -> "," + line % 4 + (line % 1000 == 1 ? ",seven" : ",7") + ",0.5";
-                    };
+            String rest = switch (line % 300) {
+                case 0 -> ",1,7,oops";
+                case 100 -> ",0,7,";
+                case 200 -> ",1";
+                default -> "," + line % 4 + (line % 1000 == 1 ? ",seven" : ",7") + ",0.5";
+            };
             text.append(line).append(rest).append('\n');
         }
         Files.writeString(directory.resolve("sales.csv"), text);

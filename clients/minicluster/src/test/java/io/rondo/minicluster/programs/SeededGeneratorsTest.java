@@ -39,28 +39,27 @@ class SeededGeneratorsTest {
             Dataset<Long, String> lines = plan.read(Text.lines(args.get(0)));
             Random random = new Random(42);
             SplittableRandom splittable = new SplittableRandom(42);
-            Dataset<Long, String> drawn =
-                    switch (args.get(1)) {
-                        case "random" -> lines.map(line -> "" + random.nextGaussian());
-                        case "splittable" -> lines.map(line -> "" + splittable.nextLong());
-                        case "bytes" ->
-                            lines.map(line -> {
-                                byte[] bytes = new byte[8];
-                                random.nextBytes(bytes);
-                                return Arrays.toString(bytes);
-                            });
-                        case "shuffle" ->
-                            lines.map(line -> {
-                                List<String> letters = new ArrayList<>(List.of("abcdefghijklmnopq".split("", -1)));
-                                Collections.shuffle(letters, random);
-                                return letters.toString();
-                            });
-                        default ->
-                            lines.map(line -> {
-                                random.setSeed(Long.parseLong(line));
-                                return "" + random.nextLong();
-                            });
-                    };
+            Dataset<Long, String> drawn = switch (args.get(1)) {
+                case "random" -> lines.map(line -> "" + random.nextGaussian());
+                case "splittable" -> lines.map(line -> "" + splittable.nextLong());
+                case "bytes" ->
+                    lines.map(line -> {
+                        byte[] bytes = new byte[8];
+                        random.nextBytes(bytes);
+                        return Arrays.toString(bytes);
+                    });
+                case "shuffle" ->
+                    lines.map(line -> {
+                        List<String> letters = new ArrayList<>(List.of("abcdefghijklmnopq".split("", -1)));
+                        Collections.shuffle(letters, random);
+                        return letters.toString();
+                    });
+                default ->
+                    lines.map(line -> {
+                        random.setSeed(Long.parseLong(line));
+                        return "" + random.nextLong();
+                    });
+            };
             drawn.write(Text.values("out"));
         }
     }

@@ -98,13 +98,12 @@ class StateRuleTest {
         @Override
         public void define(Plan plan, Args args) {
             Dataset<?, ?> step = step(args.get(2), plan, plan.read(Csv.rows(args.get(0), Row.class)));
-            Dataset<?, ?> declared =
-                    switch (args.get(3)) {
-                        case "sequential" -> step.sequential();
-                        case "perTask" -> step.perTask();
-                        case "both" -> step.perTask().sequential();
-                        default -> step;
-                    };
+            Dataset<?, ?> declared = switch (args.get(3)) {
+                case "sequential" -> step.sequential();
+                case "perTask" -> step.perTask();
+                case "both" -> step.perTask().sequential();
+                default -> step;
+            };
             declared.write(Text.values(args.get(1)));
         }
 

@@ -240,23 +240,20 @@ class StateTableTest {
             Dataset<Long, Long> ids = idsIn(plan, args);
             Memory memory = Kind.valueOf(args.get(2)).make();
             field = memory;
-            Dataset<?, String> rows =
-                    switch (Place.valueOf(args.get(3))) {
-                        case CAPTURED -> ids.map(id -> row(id, memory));
-                        case FIELD_OF_PROGRAM -> ids.map(id -> row(id, field));
-                        case FLAT_MAP -> ids.flatMap(id -> List.of(row(id, memory)), String.class);
-                        case STATIC_IN_FUNCTION -> ids.map(id -> row(id, inStaticField));
-                        case STATIC_IN_MAPPER -> ids.map(MapsWithStatic.class);
-                        case MAPPER -> ids.map(new Maps(memory));
-                        case MAPPER_AFTER_SORT -> ids.sortedBy(id -> id).map(new Maps(memory));
-                        case MAP_GROUPS ->
-                            ids.groupBy(id -> id)
-                                    .mapGroups(same -> row(same.iterator().next(), memory));
-                        case REDUCER -> ids.keyBy(id -> id).reduce(new Reduces(memory));
-                        case REDUCER_AFTER_FOLD ->
-                            ids.keyBy(id -> id).fold(Long::sum).reduce(new Reduces(memory));
-                        case STATIC_IN_REDUCER -> ids.keyBy(id -> id).reduce(ReducesWithStatic.class);
-                    };
+            Dataset<?, String> rows = switch (Place.valueOf(args.get(3))) {
+                case CAPTURED -> ids.map(id -> row(id, memory));
+                case FIELD_OF_PROGRAM -> ids.map(id -> row(id, field));
+                case FLAT_MAP -> ids.flatMap(id -> List.of(row(id, memory)), String.class);
+                case STATIC_IN_FUNCTION -> ids.map(id -> row(id, inStaticField));
+                case STATIC_IN_MAPPER -> ids.map(MapsWithStatic.class);
+                case MAPPER -> ids.map(new Maps(memory));
+                case MAPPER_AFTER_SORT -> ids.sortedBy(id -> id).map(new Maps(memory));
+                case MAP_GROUPS ->
+                    ids.groupBy(id -> id).mapGroups(same -> row(same.iterator().next(), memory));
+                case REDUCER -> ids.keyBy(id -> id).reduce(new Reduces(memory));
+                case REDUCER_AFTER_FOLD -> ids.keyBy(id -> id).fold(Long::sum).reduce(new Reduces(memory));
+                case STATIC_IN_REDUCER -> ids.keyBy(id -> id).reduce(ReducesWithStatic.class);
+            };
             rows.write(Text.values(args.get(1)));
         }
     }
@@ -374,12 +371,11 @@ class StateTableTest {
 
     private static List<String> expected(List<List<Long>> files, Supplier<Memory> fresh, Sees sees) {
         List<Long> all = files.stream().flatMap(List::stream).toList();
-        List<List<Long>> runs =
-                switch (sees) {
-                    case ALL_IN_ORDER -> List.of(all);
-                    case ONE_FILE -> files;
-                    case ALL_SORTED -> List.of(all.stream().sorted().toList());
-                };
+        List<List<Long>> runs = switch (sees) {
+            case ALL_IN_ORDER -> List.of(all);
+            case ONE_FILE -> files;
+            case ALL_SORTED -> List.of(all.stream().sorted().toList());
+        };
         List<String> rows = new ArrayList<>();
         for (List<Long> run : runs) {
             Memory memory = fresh.get();

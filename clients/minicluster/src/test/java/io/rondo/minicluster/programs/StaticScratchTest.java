@@ -41,21 +41,20 @@ class StaticScratchTest {
             String own = reversed(args.get(2).repeat(10_000)); // each task does this too
             Dataset<Long, String> lines = plan.read(Text.lines(args.get(0)));
             Dataset<Long, String> mapped = lines.map(Reversed::reversed);
-            Dataset<?, String> words =
-                    switch (args.get(2)) {
-                        case "stateless" -> mapped.stateless();
-                        case "perTask" -> mapped.perTask();
-                        // The join's tasks may start early, and must let the maps of both sides have their turns.
-                        case "join" ->
-                            lines.join(
-                                    mapped.groupBy(word -> word)
-                                            .mapGroups(same -> same.iterator().next()),
-                                    line -> line,
-                                    Reversed::reversed,
-                                    (line, same) -> reversed(line));
-                        case "define" -> mapped.filter(word -> own.startsWith("enifed"));
-                        default -> mapped;
-                    };
+            Dataset<?, String> words = switch (args.get(2)) {
+                case "stateless" -> mapped.stateless();
+                case "perTask" -> mapped.perTask();
+                // The join's tasks may start early, and must let the maps of both sides have their turns.
+                case "join" ->
+                    lines.join(
+                            mapped.groupBy(word -> word)
+                                    .mapGroups(same -> same.iterator().next()),
+                            line -> line,
+                            Reversed::reversed,
+                            (line, same) -> reversed(line));
+                case "define" -> mapped.filter(word -> own.startsWith("enifed"));
+                default -> mapped;
+            };
             words.groupBy(word -> word).reducers(1).count().write(Text.table(args.get(1)));
         }
     }

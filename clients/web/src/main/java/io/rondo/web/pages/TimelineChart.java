@@ -183,16 +183,15 @@ record TimelineChart(JobProfile job) {
         double whole = Math.max(1.0, (double) job.millis());
         double width = Math.max(MIN_WIDTH, attempt.millis() / whole);
         double left = Math.min(1 - width, (attempt.started() - job.status().submitted()) / whole);
-        String tone =
-                switch (attempt.outcome()) {
-                    case FAILED -> "failed";
-                    case LOST, OUTPUT_LOST -> "lost";
-                    case CANCELLED -> "cancelled";
-                    case RUNNING, SUCCEEDED ->
-                        attempt.speculative()
-                                ? "speculative"
-                                : StageGraphChart.tone(job, attempt.id().stage());
-                };
+        String tone = switch (attempt.outcome()) {
+            case FAILED -> "failed";
+            case LOST, OUTPUT_LOST -> "lost";
+            case CANCELLED -> "cancelled";
+            case RUNNING, SUCCEEDED ->
+                attempt.speculative()
+                        ? "speculative"
+                        : StageGraphChart.tone(job, attempt.id().stage());
+        };
         String marks = (attempt.speculative() && !tone.equals("speculative") ? mark("speculative") : "") + mark(tone);
         return link(
                         Routes.attempt(attempt.id()),

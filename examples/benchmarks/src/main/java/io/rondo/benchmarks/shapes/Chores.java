@@ -30,30 +30,28 @@ public final class Chores implements Program {
     @Override
     public void define(Plan plan, Args args) {
         String in = args.get(1);
-        Dataset<?, ? extends Record> answer =
-                switch (args.get(0)) {
-                    case "1" -> topics(plan.read(Json.rows(in + "/messages-*.json", Message.class)));
-                    case "2" -> longestActive(plan.read(Json.rows(in + "/messages-*.json.gz", Message.class)));
-                    case "3" -> balances(plan.read(Parquet.rows(in + "/bookings.parquet", Booking.class)));
-                    case "4" ->
-                        plan.read(Parquet.rows(in + "/members.parquet", Member.class))
-                                .groupBy(Member::id)
-                                .top(1, Member::changed);
-                    case "5" -> visits(plan.read(Parquet.rows(in + "/clicks.parquet", Click.class)));
-                    case "6" ->
-                        pageRank(plan.read(Parquet.rows(in + "/links.parquet", Link.class))
-                                .keyBy(Link::origin));
-                    case "7" ->
-                        plan.read(Parquet.rows(in + "/sales", DailySale.class))
-                                .filter(sale -> !sale.sold().isBefore(LAST_WEEK))
-                                .groupBy(DailySale::shelf)
-                                .aggregate(countDistinct(DailySale::buyer))
-                                .mapWithKey(Buyers::new);
-                    case "8" ->
-                        recentBuyers(
-                                plan.read(Parquet.rows(in + "/sales.parquet", Sale.class)), LAST_WEEK.atStartOfDay());
-                    default -> throw new IllegalPlan("The queries are 1 to 8, not " + args.get(0) + ".");
-                };
+        Dataset<?, ? extends Record> answer = switch (args.get(0)) {
+            case "1" -> topics(plan.read(Json.rows(in + "/messages-*.json", Message.class)));
+            case "2" -> longestActive(plan.read(Json.rows(in + "/messages-*.json.gz", Message.class)));
+            case "3" -> balances(plan.read(Parquet.rows(in + "/bookings.parquet", Booking.class)));
+            case "4" ->
+                plan.read(Parquet.rows(in + "/members.parquet", Member.class))
+                        .groupBy(Member::id)
+                        .top(1, Member::changed);
+            case "5" -> visits(plan.read(Parquet.rows(in + "/clicks.parquet", Click.class)));
+            case "6" ->
+                pageRank(plan.read(Parquet.rows(in + "/links.parquet", Link.class))
+                        .keyBy(Link::origin));
+            case "7" ->
+                plan.read(Parquet.rows(in + "/sales", DailySale.class))
+                        .filter(sale -> !sale.sold().isBefore(LAST_WEEK))
+                        .groupBy(DailySale::shelf)
+                        .aggregate(countDistinct(DailySale::buyer))
+                        .mapWithKey(Buyers::new);
+            case "8" ->
+                recentBuyers(plan.read(Parquet.rows(in + "/sales.parquet", Sale.class)), LAST_WEEK.atStartOfDay());
+            default -> throw new IllegalPlan("The queries are 1 to 8, not " + args.get(0) + ".");
+        };
         answer.write(Parquet.rows(args.get(2)));
     }
 

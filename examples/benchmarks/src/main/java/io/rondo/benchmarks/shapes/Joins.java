@@ -70,15 +70,14 @@ public final class Joins implements Program {
         Function<String, Dataset<Long, Row>> table =
                 name -> plan.read(Parquet.rows(args.get(1) + "/" + name + ".parquet", Row.class));
         Dataset<Long, Row> facts = table.apply("facts");
-        Dataset<?, ? extends Record> joined =
-                switch (args.get(0)) {
-                    case "1" -> facts.join(table.apply("small"), Row::id1, Row::id1, Narrow::new);
-                    case "2" -> facts.join(table.apply("medium"), Row::id2, Row::id2, Middle::of);
-                    case "3" -> facts.leftJoin(table.apply("medium"), Row::id2, Row::id2, Middle::of);
-                    case "4" -> facts.join(table.apply("medium"), Row::id5, Row::id5, Middle::of);
-                    case "5" -> facts.join(table.apply("large"), Row::id3, Row::id3, Wide::new);
-                    default -> throw new IllegalPlan("The queries are 1 to 5, not " + args.get(0) + ".");
-                };
+        Dataset<?, ? extends Record> joined = switch (args.get(0)) {
+            case "1" -> facts.join(table.apply("small"), Row::id1, Row::id1, Narrow::new);
+            case "2" -> facts.join(table.apply("medium"), Row::id2, Row::id2, Middle::of);
+            case "3" -> facts.leftJoin(table.apply("medium"), Row::id2, Row::id2, Middle::of);
+            case "4" -> facts.join(table.apply("medium"), Row::id5, Row::id5, Middle::of);
+            case "5" -> facts.join(table.apply("large"), Row::id3, Row::id3, Wide::new);
+            default -> throw new IllegalPlan("The queries are 1 to 5, not " + args.get(0) + ".");
+        };
         joined.write(Parquet.rows(args.get(2)));
     }
 }

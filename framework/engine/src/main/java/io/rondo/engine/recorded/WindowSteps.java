@@ -59,12 +59,11 @@ record WindowSteps(String verb, GroupSteps groups, Function2<?, ?, ?> result) {
 
     private void check(Window<?, ?> window) {
         Refusals.requireArgument(window, verb);
-        String name =
-                switch (window.kind()) {
-                    case ROW_NUMBER -> "rowNumber";
-                    case DENSE_RANK -> "denseRank";
-                    default -> window.kind().name().toLowerCase(Locale.ROOT);
-                };
+        String name = switch (window.kind()) {
+            case ROW_NUMBER -> "rowNumber";
+            case DENSE_RANK -> "denseRank";
+            default -> window.kind().name().toLowerCase(Locale.ROOT);
+        };
         if (window.kind() != Window.Kind.TOTAL && !groups.grouping().sortsGroups()) {
             throw new IllegalPlan(
                     name + " takes the values of a group in their order, and these have none. Put sortedBy before it.");

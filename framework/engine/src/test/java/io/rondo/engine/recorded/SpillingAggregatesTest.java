@@ -89,22 +89,15 @@ public class SpillingAggregatesTest {
                     countDistinct(Row::text),
                     countDistinct(Row::place),
                     pivot(Row::column, List.of(0, 2), countDistinct(Row::text)));
-            Dataset<?, String> results =
-                    switch (Way.valueOf(args.get(1))) {
-                        case HASHED_SHUFFLE -> ofEach(rows.groupBy(Row::key), all);
-                        case SORTED_SHUFFLE ->
-                            ofEach(rows.groupBy(Row::key).partitionBy((key, parts) -> key % parts), all);
-                        case SORTED_GROUPS -> ofEach(rows.groupBy(Row::key).sortedBy(Row::column), all);
-                        case ALREADY_GROUPED ->
-                            ofEach(
-                                    rows.groupBy(Row::key)
-                                            .records()
-                                            .filter(row -> true)
-                                            .byKey(),
-                                    all);
-                        case WHOLE_DATASET -> rows.aggregate(all, found -> line(0, all, found));
-                        case WINDOW -> totals(rows.groupBy(Row::key), all);
-                    };
+            Dataset<?, String> results = switch (Way.valueOf(args.get(1))) {
+                case HASHED_SHUFFLE -> ofEach(rows.groupBy(Row::key), all);
+                case SORTED_SHUFFLE -> ofEach(rows.groupBy(Row::key).partitionBy((key, parts) -> key % parts), all);
+                case SORTED_GROUPS -> ofEach(rows.groupBy(Row::key).sortedBy(Row::column), all);
+                case ALREADY_GROUPED ->
+                    ofEach(rows.groupBy(Row::key).records().filter(row -> true).byKey(), all);
+                case WHOLE_DATASET -> rows.aggregate(all, found -> line(0, all, found));
+                case WINDOW -> totals(rows.groupBy(Row::key), all);
+            };
             results.groupBy(line -> line).count().write(Text.table("out"));
         }
 

@@ -124,13 +124,12 @@ class RandomJsonTest {
     }
 
     private String text(List<String> objects, Shape shape) {
-        List<String> gaps =
-                switch (shape) {
-                    case LINES, INDENTED -> List.of("\n", "\r\n", " \n\n");
-                    case SEVERAL_A_LINE -> List.of("\n", "", " ");
-                    case CONCATENATED -> List.of("");
-                    case ARRAY, BELOW_MEMBER -> List.of(",", ",\n", "\n, ");
-                };
+        List<String> gaps = switch (shape) {
+            case LINES, INDENTED -> List.of("\n", "\r\n", " \n\n");
+            case SEVERAL_A_LINE -> List.of("\n", "", " ");
+            case CONCATENATED -> List.of("");
+            case ARRAY, BELOW_MEMBER -> List.of(",", ",\n", "\n, ");
+        };
         StringBuilder joined = new StringBuilder();
         for (String object : objects) {
             joined.append(joined.isEmpty() ? "" : pick(gaps)).append(object);
@@ -144,12 +143,11 @@ class RandomJsonTest {
     }
 
     private MemoryFile saved(String text) throws IOException {
-        byte[] bytes =
-                switch (random.nextInt(6)) {
-                    case 0 -> text.getBytes(UTF_16);
-                    case 1 -> ("\uFEFF" + text).getBytes(UTF_8);
-                    default -> text.getBytes(UTF_8);
-                };
+        byte[] bytes = switch (random.nextInt(6)) {
+            case 0 -> text.getBytes(UTF_16);
+            case 1 -> ("\uFEFF" + text).getBytes(UTF_8);
+            default -> text.getBytes(UTF_8);
+        };
         if (random.nextInt(5) > 0) {
             return new MemoryFile("a.json", bytes);
         }

@@ -70,19 +70,18 @@ final class RecordFit {
     }
 
     private static boolean mayConvert(Type stored, ScalarType wanted) {
-        List<Object> samples =
-                switch (stored.typeId()) {
-                    case STRING, BINARY, FIXED -> List.of(); // text may stand for anything
-                    case BOOLEAN -> List.of(true);
-                    case INTEGER, LONG -> WHOLE_NUMBERS;
-                    case FLOAT, DOUBLE -> List.of(1.0);
-                    case DECIMAL -> List.of(BigDecimal.ONE);
-                    case DATE -> List.of(LocalDate.EPOCH);
-                    case TIME -> List.of(LocalTime.NOON);
-                    case TIMESTAMP, TIMESTAMP_NANO -> List.of(Instant.EPOCH, LocalDate.EPOCH.atStartOfDay());
-                    case UUID -> List.of(UUID.nameUUIDFromBytes(new byte[0]));
-                    default -> throw new BadValue("Rondo cannot read the type " + stored + ". Leave the component out");
-                };
+        List<Object> samples = switch (stored.typeId()) {
+            case STRING, BINARY, FIXED -> List.of(); // text may stand for anything
+            case BOOLEAN -> List.of(true);
+            case INTEGER, LONG -> WHOLE_NUMBERS;
+            case FLOAT, DOUBLE -> List.of(1.0);
+            case DECIMAL -> List.of(BigDecimal.ONE);
+            case DATE -> List.of(LocalDate.EPOCH);
+            case TIME -> List.of(LocalTime.NOON);
+            case TIMESTAMP, TIMESTAMP_NANO -> List.of(Instant.EPOCH, LocalDate.EPOCH.atStartOfDay());
+            case UUID -> List.of(UUID.nameUUIDFromBytes(new byte[0]));
+            default -> throw new BadValue("Rondo cannot read the type " + stored + ". Leave the component out");
+        };
         return samples.isEmpty()
                 || !wanted.pattern().isEmpty()
                 || samples.stream().anyMatch(sample -> converts(sample, wanted));

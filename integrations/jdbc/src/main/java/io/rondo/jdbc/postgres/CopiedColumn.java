@@ -135,13 +135,12 @@ final class CopiedColumn {
                 numbers.setNull(i);
                 continue;
             }
-            long number =
-                    switch (form) {
-                        case TEXT -> span(tuple, start, length, numbers.packed);
-                        case DECIMAL -> compactDecimal(tuple, start);
-                        case TIMESTAMP -> compactTime((long) LONGS.get(tuple, start));
-                        default -> bits(tuple, start, length);
-                    };
+            long number = switch (form) {
+                case TEXT -> span(tuple, start, length, numbers.packed);
+                case DECIMAL -> compactDecimal(tuple, start);
+                case TIMESTAMP -> compactTime((long) LONGS.get(tuple, start));
+                default -> bits(tuple, start, length);
+            };
             if (number == Compact.UNFIT) {
                 numbers = null;
             } else {

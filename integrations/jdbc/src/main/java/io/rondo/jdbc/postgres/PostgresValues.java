@@ -244,14 +244,13 @@ final class PostgresValues {
     private static String interval(Duration value, int digits, SqlType column) {
         Duration cut = ExactTimes.cut(value, digits, column);
         String smallest = column.name().substring(column.name().lastIndexOf(' ') + 1);
-        Duration kept =
-                switch (smallest) {
-                    case "interval", "second" -> cut;
-                    case "minute" -> Duration.ofMinutes(cut.toMinutes());
-                    case "hour" -> Duration.ofHours(cut.toHours());
-                    case "day" -> Duration.ofDays(cut.toDays());
-                    default -> Duration.ZERO;
-                };
+        Duration kept = switch (smallest) {
+            case "interval", "second" -> cut;
+            case "minute" -> Duration.ofMinutes(cut.toMinutes());
+            case "hour" -> Duration.ofHours(cut.toHours());
+            case "day" -> Duration.ofDays(cut.toDays());
+            default -> Duration.ZERO;
+        };
         if (!kept.equals(cut)) {
             throw ExactValues.rounded(value, column);
         }

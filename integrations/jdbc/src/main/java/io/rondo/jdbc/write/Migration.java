@@ -118,15 +118,12 @@ public final class Migration {
                                     + ")" + (column.array() ? "[]" : ""));
         }
         String kind = column.kind();
-        boolean widens =
-                switch (wanted.kind()) {
-                    case "double" ->
-                        SINGLES.contains(kind) || (WHOLE_DIGITS.containsKey(kind) && !kind.equals("bigint"));
-                    case "timestamp", "timestamptz", "datetime" -> kind.equals("date");
-                    case "text", "longtext", "varchar" ->
-                        isExact(column) || SINGLES.contains(kind) || PRINTABLE.contains(kind);
-                    default -> false;
-                };
+        boolean widens = switch (wanted.kind()) {
+            case "double" -> SINGLES.contains(kind) || (WHOLE_DIGITS.containsKey(kind) && !kind.equals("bigint"));
+            case "timestamp", "timestamptz", "datetime" -> kind.equals("date");
+            case "text", "longtext", "varchar" -> isExact(column) || SINGLES.contains(kind) || PRINTABLE.contains(kind);
+            default -> false;
+        };
         return widens ? Optional.of(declared) : Optional.empty();
     }
 

@@ -1,9 +1,9 @@
 package io.rondo.tests.spark;
-import io.rondo.testing.Java17;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.testing.Java17;
 import io.rondo.testing.graph.RandomGraph;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -68,12 +68,11 @@ final class SparkProcess implements AutoCloseable {
             flags.addAll(SparkClasses.flags());
         }
         flags.addAll(javaOptions);
-        ProcessBuilder builder =
-                switch (launcher) {
-                    case SPARK_SUBMIT -> sparkSubmit(HOME, "2.13", master, flags);
-                    case SPARK_SUBMIT_3_5 -> sparkSubmit(HOME_3_5, "2.12", master, flags);
-                    case BIN_SUBMIT -> script("submit", master, flags);
-                };
+        ProcessBuilder builder = switch (launcher) {
+            case SPARK_SUBMIT -> sparkSubmit(HOME, "2.13", master, flags);
+            case SPARK_SUBMIT_3_5 -> sparkSubmit(HOME_3_5, "2.12", master, flags);
+            case BIN_SUBMIT -> script("submit", master, flags);
+        };
         List<String> command = builder.command();
         command.addAll(options);
         command.addAll(List.of(
@@ -115,7 +114,11 @@ final class SparkProcess implements AutoCloseable {
     private static ProcessBuilder sparkSubmit(
             Path home, String scala, String master, List<String> flags, String... options) {
         List<String> command = new ArrayList<>();
-        command.add(home.equals(HOME_3_5) ? Java17.command() : Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(
+                home.equals(HOME_3_5)
+                        ? Java17.command()
+                        : Path.of(System.getProperty("java.home"), "bin", "java")
+                                .toString());
         command.add("@" + HOME.resolveSibling("java-options"));
         command.add("-XX:+UseSerialGC");
         command.addAll(flags);

@@ -103,12 +103,11 @@ final class SoakClient implements Runnable {
             case FAILED -> ledger.failedAsTold(kind.kind());
             default -> ledger.killedAsTold(kind.kind());
         }
-        boolean asItMust =
-                switch (kind.end()) {
-                    case SUCCEEDS -> committed;
-                    case FAILS -> end.state() == JobState.FAILED;
-                    case IS_KILLED -> committed || end.state() == JobState.KILLED;
-                };
+        boolean asItMust = switch (kind.end()) {
+            case SUCCEEDS -> committed;
+            case FAILS -> end.state() == JobState.FAILED;
+            case IS_KILLED -> committed || end.state() == JobState.KILLED;
+        };
         if (!asItMust) {
             ledger.wrong(kind.kind() + " " + job + " ended as " + end.state() + ": " + end.failure());
         }

@@ -22,26 +22,25 @@ record TroubledMachines(Machines machines, Path disk, Path clock) implements Mac
 
     @Override
     public List<String> command(String daemon, List<String> words) {
-        List<String> before =
-                switch (daemon) {
-                    case WITH_DISK ->
-                        List.of(
-                                "unshare",
-                                "--mount",
-                                "sh",
-                                "-c",
-                                "mkdir \"$0\" && mount -t tmpfs -o size=1g,mode=700 disk \"$0\" && exec \"$@\"",
-                                disk.toString());
-                    case WITH_CLOCK ->
-                        List.of(
-                                "env",
-                                "LD_PRELOAD=/usr/$LIB/faketime/libfaketimeMT.so.1",
-                                "FAKETIME_TIMESTAMP_FILE=" + clock,
-                                "FAKETIME_CACHE_DURATION=1",
-                                "FAKETIME_DONT_FAKE_MONOTONIC=1",
-                                "FAKETIME_FORCE_MONOTONIC_FIX=0");
-                    default -> List.of();
-                };
+        List<String> before = switch (daemon) {
+            case WITH_DISK ->
+                List.of(
+                        "unshare",
+                        "--mount",
+                        "sh",
+                        "-c",
+                        "mkdir \"$0\" && mount -t tmpfs -o size=1g,mode=700 disk \"$0\" && exec \"$@\"",
+                        disk.toString());
+            case WITH_CLOCK ->
+                List.of(
+                        "env",
+                        "LD_PRELOAD=/usr/$LIB/faketime/libfaketimeMT.so.1",
+                        "FAKETIME_TIMESTAMP_FILE=" + clock,
+                        "FAKETIME_CACHE_DURATION=1",
+                        "FAKETIME_DONT_FAKE_MONOTONIC=1",
+                        "FAKETIME_FORCE_MONOTONIC_FIX=0");
+            default -> List.of();
+        };
         return machines.command(
                 daemon, Stream.concat(before.stream(), words.stream()).toList());
     }

@@ -113,24 +113,22 @@ class HiddenFormatsTest {
 
     private record Case(Hiding hiding, Source source, Step step, boolean safe) {
         String text(String name) {
-            String body =
-                    switch (source) {
-                        case MADE -> "long n = value; T t = " + hiding.made + ";";
-                        case INPUT -> "T t = value;";
-                        case LOOKUP -> "T t = table.get(value);";
-                    };
+            String body = switch (source) {
+                case MADE -> "long n = value; T t = " + hiding.made + ";";
+                case INPUT -> "T t = value;";
+                case LOOKUP -> "T t = table.get(value);";
+            };
             String type = source == Source.INPUT ? "T" : "Long";
             // The other steps keep to the task's thread, so that each lent thread is one of the step under test.
             String made = "numbers.map((Long n) -> " + hiding.made + ").perTask()";
             String rows = source == Source.INPUT ? made : "numbers";
-            String call =
-                    switch (step) {
-                        case LAMBDA ->
-                            ".map((" + type + " value) -> { " + body + " return String.valueOf((Object) (" + hiding.used
-                                    + ")); })";
-                        case MAPPER -> ".map(new Each(table))";
-                        case REDUCER -> ".reduce(new Groups(table))";
-                    };
+            String call = switch (step) {
+                case LAMBDA ->
+                    ".map((" + type + " value) -> { " + body + " return String.valueOf((Object) (" + hiding.used
+                            + ")); })";
+                case MAPPER -> ".map(new Each(table))";
+                case REDUCER -> ".reduce(new Groups(table))";
+            };
             return """
                 import io.rondo.api.*;
                 import java.util.*;

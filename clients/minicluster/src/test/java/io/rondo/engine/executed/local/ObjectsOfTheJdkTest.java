@@ -37,31 +37,30 @@ class ObjectsOfTheJdkTest {
                 calendar.setTimeInMillis(0); // or the rows would depend on the clock
             }
             CRC32 sum = new CRC32();
-            Dataset<Long, Long> numbers =
-                    switch (args.get(1)) {
-                        case "running calendar" ->
-                            lines.map(line -> {
-                                calendar.add(Calendar.MINUTE, 1);
-                                return calendar.getTimeInMillis();
-                            });
-                        case "reused calendar" ->
-                            lines.map(line -> {
-                                calendar.setTimeInMillis(line.length());
-                                calendar.add(Calendar.MINUTE, 1);
-                                return calendar.getTimeInMillis();
-                            });
-                        case "running checksum" ->
-                            lines.map(line -> {
-                                sum.update(line.getBytes(UTF_8));
-                                return sum.getValue();
-                            });
-                        default ->
-                            lines.map(line -> {
-                                sum.reset();
-                                sum.update(line.getBytes(UTF_8));
-                                return sum.getValue();
-                            });
-                    };
+            Dataset<Long, Long> numbers = switch (args.get(1)) {
+                case "running calendar" ->
+                    lines.map(line -> {
+                        calendar.add(Calendar.MINUTE, 1);
+                        return calendar.getTimeInMillis();
+                    });
+                case "reused calendar" ->
+                    lines.map(line -> {
+                        calendar.setTimeInMillis(line.length());
+                        calendar.add(Calendar.MINUTE, 1);
+                        return calendar.getTimeInMillis();
+                    });
+                case "running checksum" ->
+                    lines.map(line -> {
+                        sum.update(line.getBytes(UTF_8));
+                        return sum.getValue();
+                    });
+                default ->
+                    lines.map(line -> {
+                        sum.reset();
+                        sum.update(line.getBytes(UTF_8));
+                        return sum.getValue();
+                    });
+            };
             numbers.write(Text.values("out"));
         }
     }

@@ -53,12 +53,11 @@ final class PrometheusText {
 
     private static MetricSnapshot metric(List<Reading> series) {
         Reading first = series.get(0);
-        MetricSnapshot.Builder<?> metric =
-                switch (first.type()) {
-                    case GAUGE -> gauge(series);
-                    case COUNTER -> counter(series);
-                    case HISTOGRAM -> histogram(series);
-                };
+        MetricSnapshot.Builder<?> metric = switch (first.type()) {
+            case GAUGE -> gauge(series);
+            case COUNTER -> counter(series);
+            case HISTOGRAM -> histogram(series);
+        };
         // The library adds the ending of a counter.
         return metric.name(first.name().replaceFirst("_total$", ""))
                 .help(first.help())

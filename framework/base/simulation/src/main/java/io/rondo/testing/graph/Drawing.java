@@ -290,15 +290,14 @@ final class Drawing {
     }
 
     private Step apply(Code code, Step rows) {
-        Step step =
-                switch (code.role()) {
-                    case FILTER -> new Step(Kind.FILTER, rows);
-                    case FLAT_MAP -> new Step(Kind.FLAT_MAP, rows);
-                    case WITH_KEY -> new Step(Kind.MAP_WITH_KEY, rows);
-                    case MAPPER -> new Step(Kind.MAPPER, rows);
-                    case REDUCER -> grouped(Kind.REDUCE, rows);
-                    default -> new Step(Kind.MAP, rows);
-                };
+        Step step = switch (code.role()) {
+            case FILTER -> new Step(Kind.FILTER, rows);
+            case FLAT_MAP -> new Step(Kind.FLAT_MAP, rows);
+            case WITH_KEY -> new Step(Kind.MAP_WITH_KEY, rows);
+            case MAPPER -> new Step(Kind.MAPPER, rows);
+            case REDUCER -> grouped(Kind.REDUCE, rows);
+            default -> new Step(Kind.MAP, rows);
+        };
         return add(calling(code, step));
     }
 
@@ -431,12 +430,11 @@ final class Drawing {
         for (int count = pick(List.of(1, 1, 2, 3, 4, 6)); measures.size() < count; ) {
             Statistic statistic = pick(List.of(Statistic.values()));
             Code of = key(rows);
-            Code second =
-                    switch (statistic) {
-                        case MIN_BY, MAX_BY -> code(Role.TOTAL_ORDER, rows);
-                        case CORR -> prefer(codes(Role.MAP, rows), code -> statistic.takes(code.gives()));
-                        default -> null;
-                    };
+            Code second = switch (statistic) {
+                case MIN_BY, MAX_BY -> code(Role.TOTAL_ORDER, rows);
+                case CORR -> prefer(codes(Role.MAP, rows), code -> statistic.takes(code.gives()));
+                default -> null;
+            };
             if (statistic.takes(of.gives())) {
                 measures.add(new Measure(statistic, of, second, oneIn(4) ? code(Role.FILTER, rows) : null, oneIn(5)));
             }

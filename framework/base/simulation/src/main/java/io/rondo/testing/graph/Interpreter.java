@@ -196,14 +196,13 @@ final class Interpreter {
             rank = at == 0 || row.place != rows.get(at - 1).place ? at + 1 : rank;
             Object term = step.kind == Kind.RUNNING ? call(step.measures.get(0).of(), row.value) : null;
             sum = term == null ? sum : sum == null ? term : Statistic.plus(sum, term);
-            Object second =
-                    switch (step.kind) {
-                        case ROW_NUMBER -> Long.valueOf(at + 1L);
-                        case RANK -> Long.valueOf(rank);
-                        case DENSE_RANK -> Long.valueOf(row.place);
-                        case LAG -> at < step.n ? null : rows.get(at - step.n).value;
-                        default -> sum;
-                    };
+            Object second = switch (step.kind) {
+                case ROW_NUMBER -> Long.valueOf(at + 1L);
+                case RANK -> Long.valueOf(rank);
+                case DENSE_RANK -> Long.valueOf(row.place);
+                case LAG -> at < step.n ? null : rows.get(at - step.n).value;
+                default -> sum;
+            };
             emit.accept(call(step.code.body(), row.value, second));
         }
     }

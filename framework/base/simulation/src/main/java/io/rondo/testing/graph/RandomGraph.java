@@ -102,16 +102,13 @@ public final class RandomGraph {
         List<Dataset<Object, Object>> datasets = new ArrayList<>();
         int outputs = 0;
         for (Step step : Drawing.steps(seed, inputs, habits, plan.counter("random", "seen"), effects(Path.of(out)))) {
-            Dataset<?, ?> declared =
-                    switch (step.kind) {
-                        case READ -> plan.read(inputs.get(step.n).declare(in));
-                        case LIST -> plan.createDataset(Values.items(step.n), Values.Item.class);
-                        default ->
-                            Declaration.of(
-                                    step,
-                                    datasets.get(step.input.id),
-                                    step.other == null ? null : datasets.get(step.other.id));
-                    };
+            Dataset<?, ?> declared = switch (step.kind) {
+                case READ -> plan.read(inputs.get(step.n).declare(in));
+                case LIST -> plan.createDataset(Values.items(step.n), Values.Item.class);
+                default ->
+                    Declaration.of(
+                            step, datasets.get(step.input.id), step.other == null ? null : datasets.get(step.other.id));
+            };
             var dataset = (Dataset<Object, Object>) declared;
             datasets.add(dataset);
             if (step.written) {

@@ -170,16 +170,15 @@ public abstract class DecimalFormula {
         long rest = Math.abs(dividend - quotient * divisor);
         long beyondHalf = 2 * rest - Math.abs(divisor);
         int sign = (dividend ^ divisor) < 0 ? -1 : 1;
-        boolean awayFromZero =
-                switch (mode) {
-                    case UP -> true;
-                    case DOWN, UNNECESSARY -> false;
-                    case CEILING -> sign > 0;
-                    case FLOOR -> sign < 0;
-                    case HALF_UP -> beyondHalf >= 0;
-                    case HALF_DOWN -> beyondHalf > 0;
-                    case HALF_EVEN -> beyondHalf + (quotient & 1) > 0;
-                };
+        boolean awayFromZero = switch (mode) {
+            case UP -> true;
+            case DOWN, UNNECESSARY -> false;
+            case CEILING -> sign > 0;
+            case FLOOR -> sign < 0;
+            case HALF_UP -> beyondHalf >= 0;
+            case HALF_DOWN -> beyondHalf > 0;
+            case HALF_EVEN -> beyondHalf + (quotient & 1) > 0;
+        };
         return rest != 0 && awayFromZero ? quotient + sign : quotient;
     }
 }

@@ -194,7 +194,9 @@ final class KeyGrid {
             int all = 0;
             for (int i = 0; i < count; i++) {
                 Object value = objects[rows[i]];
-                int place = value == null ? 0 : placeOf(value, value.hashCode() * GOLDEN_RATIO >>> (Integer.SIZE - SLOT_BITS));
+                int place = value == null
+                        ? 0
+                        : placeOf(value, value.hashCode() * GOLDEN_RATIO >>> (Integer.SIZE - SLOT_BITS));
                 cells[i] |= place << shift;
                 all |= place;
             }

@@ -13,13 +13,12 @@ import net.jqwik.api.Property;
 
 class DecimalTotalTest {
     private static BigDecimal number(Random random) {
-        BigInteger digits =
-                switch (random.nextInt(6)) {
-                    case 0 -> BigInteger.ZERO;
-                    case 1 -> BigInteger.TEN.pow(18).subtract(BigInteger.valueOf(random.nextInt(3)));
-                    case 2 -> new BigInteger(random.nextInt(130), random);
-                    default -> new BigInteger(random.nextInt(60), random);
-                };
+        BigInteger digits = switch (random.nextInt(6)) {
+            case 0 -> BigInteger.ZERO;
+            case 1 -> BigInteger.TEN.pow(18).subtract(BigInteger.valueOf(random.nextInt(3)));
+            case 2 -> new BigInteger(random.nextInt(130), random);
+            default -> new BigInteger(random.nextInt(60), random);
+        };
         return new BigDecimal(
                 random.nextInt(3) == 0 ? digits.negate() : digits, random.nextInt(8) > 0 ? 2 : random.nextInt(-25, 25));
     }

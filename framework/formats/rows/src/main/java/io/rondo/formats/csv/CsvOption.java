@@ -57,27 +57,24 @@ enum CsvOption {
     /** Throws IllegalArgumentException unless the option can have this value beside this delimiter. */
     void check(String value, char delimiter) {
         boolean sign = value.length() == 1 && value.matches("\\p{Punct}") && value.charAt(0) != delimiter;
-        String expected =
-                switch (this) {
-                    case DELIMITER ->
-                        value.length() == 1 ? null : "one character, several signs, or tab, space, semicolon or bar";
-                    case NULL -> null;
-                    case CHARSET -> isCharset(value) ? null : "the name of a character set, such as windows-1250";
-                    case LONG_DELIMITER ->
-                        isLongDelimiter(value) ? null : "up to 8 signs, without a letter, digit, quote or line end";
-                    case WIDTHS ->
-                        value.matches("[1-9]\\d{0,5}(,[1-9]\\d{0,5})*+")
-                                ? null
-                                : "numbers of characters, such as 8,20,5";
-                    case SKIP, FOOTER, SUBHEADER -> value.matches("\\d{1,9}") ? null : "a number of lines, 0 or more";
-                    case COMMENT -> sign ? null : "an ASCII sign other than the delimiter, such as #";
-                    case QUOTE ->
-                        (sign && !value.equals("\\")) || value.equals(NONE)
-                                ? null
-                                : "an ASCII sign other than the delimiter or a backslash, or none";
-                    case DECIMAL -> value.equals(".") || value.equals(",") ? null : "a point or a comma";
-                    default -> value.equals("true") || value.equals("false") ? null : "true or false";
-                };
+        String expected = switch (this) {
+            case DELIMITER ->
+                value.length() == 1 ? null : "one character, several signs, or tab, space, semicolon or bar";
+            case NULL -> null;
+            case CHARSET -> isCharset(value) ? null : "the name of a character set, such as windows-1250";
+            case LONG_DELIMITER ->
+                isLongDelimiter(value) ? null : "up to 8 signs, without a letter, digit, quote or line end";
+            case WIDTHS ->
+                value.matches("[1-9]\\d{0,5}(,[1-9]\\d{0,5})*+") ? null : "numbers of characters, such as 8,20,5";
+            case SKIP, FOOTER, SUBHEADER -> value.matches("\\d{1,9}") ? null : "a number of lines, 0 or more";
+            case COMMENT -> sign ? null : "an ASCII sign other than the delimiter, such as #";
+            case QUOTE ->
+                (sign && !value.equals("\\")) || value.equals(NONE)
+                        ? null
+                        : "an ASCII sign other than the delimiter or a backslash, or none";
+            case DECIMAL -> value.equals(".") || value.equals(",") ? null : "a point or a comma";
+            default -> value.equals("true") || value.equals("false") ? null : "true or false";
+        };
         if (expected != null) {
             throw new IllegalArgumentException(
                     "The CSV option " + word + " must be " + expected + ", not \"" + value + "\".");

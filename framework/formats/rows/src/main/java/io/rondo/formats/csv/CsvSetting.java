@@ -101,12 +101,11 @@ final class CsvSetting {
     static List<String> calls(CsvOptions options) {
         List<String> calls = new ArrayList<>();
         for (CsvOption option : CsvOption.values()) {
-            String call =
-                    switch (option) {
-                        case HEADER -> options.header() ? null : "withoutHeader()";
-                        case MULTILINE -> options.multiline() ? "withMultiline()" : null;
-                        default -> options.gives(option) ? call(option, options) : null;
-                    };
+            String call = switch (option) {
+                case HEADER -> options.header() ? null : "withoutHeader()";
+                case MULTILINE -> options.multiline() ? "withMultiline()" : null;
+                default -> options.gives(option) ? call(option, options) : null;
+            };
             if (call != null) {
                 calls.add(call);
             }

@@ -26,17 +26,14 @@ public record JsonSample(String shape, List<Map<String, Object>> rows, int badRo
         JsonFactory parsers = JsonText.parsers();
         JsonHead head = new JsonHead(file, parsers);
         boolean lines = place.equals(RowPlace.TOP) && head.hasLines();
-        String shape =
-                switch (place.shape()) {
-                    case MEMBERS -> "an object with a row for each member";
-                    case ARRAYS -> "an array for each row";
-                    case OBJECTS ->
-                        !place.members().isEmpty()
-                                ? "an array below " + place.path()
-                                : lines
-                                        ? "one object a line"
-                                        : head.isArray() ? "an array" : "objects one after the other";
-                };
+        String shape = switch (place.shape()) {
+            case MEMBERS -> "an object with a row for each member";
+            case ARRAYS -> "an array for each row";
+            case OBJECTS ->
+                !place.members().isEmpty()
+                        ? "an array below " + place.path()
+                        : lines ? "one object a line" : head.isArray() ? "an array" : "objects one after the other";
+        };
         try (JsonRows source = lines
                 ? new LineRows(file.whole(), parsers)
                 : new DocumentRows(file, place.members(), place.shape(), List.of(), parsers)) {

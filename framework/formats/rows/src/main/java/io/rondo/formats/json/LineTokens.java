@@ -77,14 +77,13 @@ final class LineTokens {
             return first == '{' ? JsonToken.START_OBJECT : JsonToken.START_ARRAY;
         }
         start = at;
-        JsonToken token =
-                switch (first) {
-                    case 't' -> word("true", JsonToken.VALUE_TRUE);
-                    case 'f' -> word("false", JsonToken.VALUE_FALSE);
-                    case 'n' -> word("null", JsonToken.VALUE_NULL);
-                    case 'N' -> word("NaN", JsonToken.VALUE_NUMBER_FLOAT);
-                    default -> number();
-                };
+        JsonToken token = switch (first) {
+            case 't' -> word("true", JsonToken.VALUE_TRUE);
+            case 'f' -> word("false", JsonToken.VALUE_FALSE);
+            case 'n' -> word("null", JsonToken.VALUE_NULL);
+            case 'N' -> word("NaN", JsonToken.VALUE_NUMBER_FLOAT);
+            default -> number();
+        };
         end = at;
         plain = true;
         require(end - start <= maxNumber);

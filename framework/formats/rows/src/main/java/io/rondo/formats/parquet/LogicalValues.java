@@ -33,17 +33,16 @@ final class LogicalValues {
     static void check(SchemaNode column) {
         boolean whole = column.physical == Type.INT32 || column.physical == Type.INT64;
         boolean fixed = column.physical == Type.FIXED_LEN_BYTE_ARRAY;
-        boolean fits =
-                switch (column.meaning) {
-                    case AS_STORED -> true;
-                    case DECIMAL -> whole || fixed || column.physical == Type.BYTE_ARRAY;
-                    case DATE -> column.physical == Type.INT32;
-                    case TIME, UNSIGNED -> whole;
-                    case TIMESTAMP -> column.physical == Type.INT64;
-                    case UUID -> fixed && column.width() == 2 * Long.BYTES;
-                    case FLOAT16 -> fixed && column.width() == Short.BYTES;
-                    case LIST, MAP -> false;
-                };
+        boolean fits = switch (column.meaning) {
+            case AS_STORED -> true;
+            case DECIMAL -> whole || fixed || column.physical == Type.BYTE_ARRAY;
+            case DATE -> column.physical == Type.INT32;
+            case TIME, UNSIGNED -> whole;
+            case TIMESTAMP -> column.physical == Type.INT64;
+            case UUID -> fixed && column.width() == 2 * Long.BYTES;
+            case FLOAT16 -> fixed && column.width() == Short.BYTES;
+            case LIST, MAP -> false;
+        };
         if (!fits) {
             throw new BadValue("the schema is damaged: " + column.physical + " cannot hold a " + column.meaning);
         }

@@ -158,19 +158,18 @@ final class SchemaNode implements Cloneable {
 
     private void readLogicalType(ThriftReader in) throws IOException {
         for (int id = in.field(0); id != END; id = in.field(id)) {
-            Meaning logical =
-                    switch (id) {
-                        case 2 -> Meaning.MAP;
-                        case 3 -> Meaning.LIST;
-                        case 5 -> Meaning.DECIMAL;
-                        case 6 -> Meaning.DATE;
-                        case 7 -> Meaning.TIME;
-                        case 8 -> Meaning.TIMESTAMP;
-                        case 10 -> Meaning.UNSIGNED; // an integer, until its parameters say that it has a sign
-                        case 14 -> Meaning.UUID;
-                        case 15 -> Meaning.FLOAT16;
-                        default -> null;
-                    };
+            Meaning logical = switch (id) {
+                case 2 -> Meaning.MAP;
+                case 3 -> Meaning.LIST;
+                case 5 -> Meaning.DECIMAL;
+                case 6 -> Meaning.DATE;
+                case 7 -> Meaning.TIME;
+                case 8 -> Meaning.TIMESTAMP;
+                case 10 -> Meaning.UNSIGNED; // an integer, until its parameters say that it has a sign
+                case 14 -> Meaning.UUID;
+                case 15 -> Meaning.FLOAT16;
+                default -> null;
+            };
             if (logical == null) {
                 text |= id == 1 || id == 4 || id == 12; // a string, an enum or JSON
                 json |= id == 12;

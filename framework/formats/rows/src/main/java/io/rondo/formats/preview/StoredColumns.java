@@ -37,25 +37,22 @@ final class StoredColumns extends Sample {
 
     @Override
     void add(InputFile file, FileSlice slice) throws Exception {
-        Shape.Struct own =
-                switch (format) {
-                    case PARQUET ->
-                        ParquetShape.of(file, clause -> remarks.putIfAbsent(clause, clause.in(slice.uri())));
-                    case ORC -> OrcInput.library().shape(file);
-                    default -> AvroShape.of(file, slice);
-                };
+        Shape.Struct own = switch (format) {
+            case PARQUET -> ParquetShape.of(file, clause -> remarks.putIfAbsent(clause, clause.in(slice.uri())));
+            case ORC -> OrcInput.library().shape(file);
+            default -> AvroShape.of(file, slice);
+        };
         columns = columns == null ? own : (Shape.Struct) Shape.merge(columns, own);
         Shape.Struct readable = ReadableColumns.of(own, note -> {});
         if (!showsMore() || readable.members().isEmpty()) {
             return;
         }
         RowType<Object[]> type = UntypedRows.of(readable);
-        InputFormat<Long, Object[]> input =
-                switch (format) {
-                    case PARQUET -> new ParquetInput<>(type, Where.ALL);
-                    case ORC -> new OrcInput<>(type);
-                    default -> new AvroInput<>(type);
-                };
+        InputFormat<Long, Object[]> input = switch (format) {
+            case PARQUET -> new ParquetInput<>(type, Where.ALL);
+            case ORC -> new OrcInput<>(type);
+            default -> new AvroInput<>(type);
+        };
         try (RecordReader<Long, Object[]> reader = input.open(file, slice)) {
             while (showsMore() && reader.next()) {
                 shown.add(byName(readable, reader.value()));

@@ -242,16 +242,15 @@ class PlainObjectsTest {
         StringBuilder line = new StringBuilder(whole);
         while (random.nextInt(odds) == 0) {
             int at = random.nextInt(line.length() + 1);
-            String put =
-                    switch (random.nextInt(5)) {
-                        case 0 -> "";
-                        case 1 -> pick(ODD_PIECES);
-                        case 2 -> object(2);
-                        // Jackson pads names with 255, so what it makes of that byte depends on the names that it
-                        // knows.
-                        case 3 -> String.valueOf((char) random.nextInt(255));
-                        default -> String.valueOf("{}[],:\"\\\n 0-.e".charAt(random.nextInt(14)));
-                    };
+            String put = switch (random.nextInt(5)) {
+                case 0 -> "";
+                case 1 -> pick(ODD_PIECES);
+                case 2 -> object(2);
+                // Jackson pads names with 255, so what it makes of that byte depends on the names that it
+                // knows.
+                case 3 -> String.valueOf((char) random.nextInt(255));
+                default -> String.valueOf("{}[],:\"\\\n 0-.e".charAt(random.nextInt(14)));
+            };
             line.replace(at, at + random.nextInt(random.nextInt(10) == 0 ? 500 : 2), put);
         }
         return line.toString();
@@ -262,19 +261,18 @@ class PlainObjectsTest {
     }
 
     private String member(String name, int depth) {
-        String value =
-                switch (random.nextInt(8) == 0 || depth > 4 ? "other" : name) {
-                    case "id", "ID", "blob" -> Integer.toString(random.nextInt());
-                    case "real", "exact", "german", "time" -> pick(NUMBERS);
-                    case "flag" -> Boolean.toString(random.nextBoolean());
-                    case "day" -> "\"2024-02-29\"";
-                    case "text", "Te-xt" -> '"' + text() + '"';
-                    case "reals", "longs" -> '[' + several(() -> pick(NUMBERS)) + ']';
-                    case "map" -> '{' + several(() -> '"' + text() + "\":" + value(4)) + '}';
-                    case "inner" -> "{\"id\":1," + member(pick(List.of("list", "text", "real")), depth + 1) + '}';
-                    case "list" -> '[' + several(() -> object(depth)) + ']';
-                    default -> value(depth);
-                };
+        String value = switch (random.nextInt(8) == 0 || depth > 4 ? "other" : name) {
+            case "id", "ID", "blob" -> Integer.toString(random.nextInt());
+            case "real", "exact", "german", "time" -> pick(NUMBERS);
+            case "flag" -> Boolean.toString(random.nextBoolean());
+            case "day" -> "\"2024-02-29\"";
+            case "text", "Te-xt" -> '"' + text() + '"';
+            case "reals", "longs" -> '[' + several(() -> pick(NUMBERS)) + ']';
+            case "map" -> '{' + several(() -> '"' + text() + "\":" + value(4)) + '}';
+            case "inner" -> "{\"id\":1," + member(pick(List.of("list", "text", "real")), depth + 1) + '}';
+            case "list" -> '[' + several(() -> object(depth)) + ']';
+            default -> value(depth);
+        };
         return '"' + name + '"' + gap() + ':' + gap() + value;
     }
 

@@ -141,13 +141,12 @@ public final class LibraryReader {
             CRC32 checksum = new CRC32();
             checksum.update(stored);
             assertEquals((int) checksum.getValue(), header.crc);
-            byte[] plain =
-                    switch (metadata.getCodec()) {
-                        case SNAPPY -> Snappy.uncompress(stored);
-                        case ZSTD -> Zstd.decompress(stored, header.uncompressed_page_size);
-                        case GZIP -> new GZIPInputStream(new ByteArrayInputStream(stored)).readAllBytes();
-                        default -> stored;
-                    };
+            byte[] plain = switch (metadata.getCodec()) {
+                case SNAPPY -> Snappy.uncompress(stored);
+                case ZSTD -> Zstd.decompress(stored, header.uncompressed_page_size);
+                case GZIP -> new GZIPInputStream(new ByteArrayInputStream(stored)).readAllBytes();
+                default -> stored;
+            };
             assertEquals(header.uncompressed_page_size, plain.length);
             return BytesInput.from(plain);
         }

@@ -108,13 +108,12 @@ public final class RandomRows {
     }
 
     private Source source(int depth) {
-        Source present =
-                switch (depth == 0 ? -1 : random.nextInt(9)) {
-                    case 0 -> list(source(depth - 1));
-                    case 1 -> map(scalar(), source(depth - 1));
-                    case 2 -> record(source(depth - 1), source(depth - 1));
-                    default -> scalar();
-                };
+        Source present = switch (depth == 0 ? -1 : random.nextInt(9)) {
+            case 0 -> list(source(depth - 1));
+            case 1 -> map(scalar(), source(depth - 1));
+            case 2 -> record(source(depth - 1), source(depth - 1));
+            default -> scalar();
+        };
         double share = present.type.nullable() ? new double[] {0, 0, 0.001, 0.3, 0.99, 1}[random.nextInt(6)] : 0;
         return new Source(present.type, () -> random.nextDouble() < share ? null : present.values.get());
     }

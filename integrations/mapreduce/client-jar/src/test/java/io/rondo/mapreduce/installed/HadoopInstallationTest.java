@@ -1,5 +1,4 @@
 package io.rondo.mapreduce.installed;
-import io.rondo.testing.Java17;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,6 +12,7 @@ import io.rondo.jobmaster.client.protocol.AttemptQuery;
 import io.rondo.minicluster.Machines;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
+import io.rondo.testing.Java17;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -159,7 +159,10 @@ class HadoopInstallationTest {
                 log4j.appender.console.layout=org.apache.log4j.SimpleLayout
                 """);
         List<String> command = new ArrayList<>(List.of(
-                hadoop == Hadoop.CURRENT ? Path.of(System.getProperty("java.home"), "bin", "java").toString() : Java17.command(),
+                hadoop == Hadoop.CURRENT
+                        ? Path.of(System.getProperty("java.home"), "bin", "java")
+                                .toString()
+                        : Java17.command(),
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",

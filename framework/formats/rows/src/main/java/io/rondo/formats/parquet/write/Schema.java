@@ -91,19 +91,18 @@ final class Schema {
         if (field.fixedBytes() > 0) {
             element.i32(2, field.fixedBytes());
         }
-        Meaning meaning =
-                switch (type.kind()) {
-                    case BOOLEAN, INT, LONG, FLOAT, DOUBLE, BYTES -> null;
-                    case BYTE -> Meaning.INT_8;
-                    case SHORT -> Meaning.INT_16;
-                    case DECIMAL -> Meaning.DECIMAL;
-                    // The fields with numbers are a table's, whose format has no type for JSON.
-                    case STRING -> type.isDocument() && field.id() == FileField.NO_ID ? Meaning.JSON : Meaning.STRING;
-                    case FORMATTED -> field.fixedBytes() > 0 ? Meaning.UUID : Meaning.STRING;
-                    case DATE -> Meaning.DATE;
-                    case TIME -> Meaning.TIME;
-                    case INSTANT, LOCAL_DATE_TIME -> Meaning.TIMESTAMP;
-                };
+        Meaning meaning = switch (type.kind()) {
+            case BOOLEAN, INT, LONG, FLOAT, DOUBLE, BYTES -> null;
+            case BYTE -> Meaning.INT_8;
+            case SHORT -> Meaning.INT_16;
+            case DECIMAL -> Meaning.DECIMAL;
+            // The fields with numbers are a table's, whose format has no type for JSON.
+            case STRING -> type.isDocument() && field.id() == FileField.NO_ID ? Meaning.JSON : Meaning.STRING;
+            case FORMATTED -> field.fixedBytes() > 0 ? Meaning.UUID : Meaning.STRING;
+            case DATE -> Meaning.DATE;
+            case TIME -> Meaning.TIME;
+            case INSTANT, LOCAL_DATE_TIME -> Meaning.TIMESTAMP;
+        };
         elements.add(finish(place.describe(element), field, meaning));
         leaves.add(leaf);
     }
