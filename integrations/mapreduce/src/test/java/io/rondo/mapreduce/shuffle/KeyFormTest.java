@@ -181,7 +181,7 @@ class KeyFormTest {
 
             @Override
             public int compare(byte[] a, int aOffset, int aLength, byte[] b, int bOffset, int bLength) {
-                return sign * super.compare(a, aOffset, aLength, b, bOffset, bLength);
+                return sign * Integer.signum(super.compare(a, aOffset, aLength, b, bOffset, bLength));
             }
         }
     }

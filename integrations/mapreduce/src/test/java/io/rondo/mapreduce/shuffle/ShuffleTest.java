@@ -333,7 +333,7 @@ class ShuffleTest {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            return sign * super.compare(a, aOffset, aLength, b, bOffset, bLength);
+            return sign * Integer.signum(super.compare(a, aOffset, aLength, b, bOffset, bLength));
         }
     }
 
