@@ -9,21 +9,16 @@ import io.rondo.api.Range;
 import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
 import io.rondo.base.wire.Wire;
-import io.rondo.command.InheritedDescriptor;
 import io.rondo.worker.child.FromChild;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
- * Stops the reading thread, and sends the worker questions without end, whose answers nobody reads. Makes the file
- * {@code note} when the worker no longer takes any. Argument: the output.
+ * Stops its own process, and has a shell send the worker questions without end, whose answers nobody reads. Makes the
+ * file {@code note} when the worker no longer takes any. Argument: the output.
  */
 public final class PipeBlockingJob implements Program {
 
@@ -39,34 +34,21 @@ public final class PipeBlockingJob implements Program {
         }
 
         @Override
-        public void map(Long row, Void none, Emitter<String, String> out) {
+        public void map(Long row, Void none, Emitter<String, String> out) throws IOException {
             block();
         }
     }
 
-    @SuppressWarnings("removal")
-    private static void block() {
+    private static void block() throws IOException {
         byte[] question = Wire.of(FromChild.class).encode(new FromChild.AskGrant(1, "no-such-bucket"));
         ByteBuffer questions = ByteBuffer.allocate(1_000 * (Integer.BYTES + question.length));
         while (questions.hasRemaining()) {
             questions.putInt(question.length).put(question);
         }
-        Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().equals("main"))
-                .forEach(Thread::suspend);
-        PrintStream worker = new PrintStream(InheritedDescriptor.output(3), true, StandardCharsets.UTF_8);
-        boolean taken = true;
-        while (taken) {
-            taken = CompletableFuture.runAsync(() -> worker.writeBytes(questions.array()))
-                    .thenApply(done -> true)
-                    .completeOnTimeout(false, 1, TimeUnit.SECONDS)
-                    .join();
-        }
-        try {
-            Files.createFile(Path.of("note"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Files.write(Path.of("questions"), questions.array());
+        String asking = "exec 3>/proc/$PPID/fd/3 && kill -STOP $PPID"
+                + " && { while timeout 1 cat questions >&3; do :; done; touch note; }";
+        new ProcessBuilder("sh", "-c", asking).inheritIO().start();
         new CompletableFuture<Void>().join();
     }
 }

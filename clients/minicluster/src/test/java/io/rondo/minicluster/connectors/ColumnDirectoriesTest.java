@@ -15,6 +15,7 @@ import io.rondo.api.Range;
 import io.rondo.api.Text;
 import io.rondo.api.local.LocalJobRunner;
 import io.rondo.api.local.TestJob;
+import io.rondo.base.error.RondoException;
 import io.rondo.formats.Avro;
 import io.rondo.formats.Csv;
 import io.rondo.formats.Json;
@@ -107,13 +108,20 @@ class ColumnDirectoriesTest {
     @Test
     void valuesAreEscapedAsInHiveAndLeftOutOfTheFiles() throws Exception {
         Map<String, byte[]> files = run(sales -> sales.write(
-                csv(), "_year", sale -> sale.day().getYear(), "salesArea", Sale::salesArea, "note", sale -> ""));
+                csv(), "_year", sale -> sale.day().getYear(), "salesArea", Sale::salesArea, "note", sale -> null));
         assertEquals(AREAS.size(), files.size());
         for (int id = 0; id < AREAS.size(); id++) {
             String path =
                     "%5Fyear=2024/salesArea=" + ESCAPED.get(id) + "/note=__HIVE_DEFAULT_PARTITION__/part-m-00000.csv";
             assertEquals("id,day\n" + id + ",2024-03-05\n", new String(files.get(path), StandardCharsets.UTF_8));
         }
+    }
+
+    @Test
+    void anEmptyTextIsRefusedSinceItsDirectoryIsReadAsNull() {
+        RondoException refusal =
+                assertThrows(RondoException.class, () -> run(sales -> sales.write(csv(), "note", sale -> "")));
+        assertEquals("changed-value", refusal.code());
     }
 
     @Test

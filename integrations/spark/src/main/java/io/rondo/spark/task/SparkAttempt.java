@@ -43,6 +43,7 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
     private volatile Report.Failed hung;
     private volatile JobCode running;
 
+    @SuppressWarnings("deprecation") // Spark 3.5 tells a task's cores in no other way
     SparkAttempt(
             AttemptId id,
             StageWork work,

@@ -8,6 +8,7 @@ import io.rondo.api.io.RecordWriter;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.base.error.Finding;
+import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.Excerpt;
@@ -194,6 +195,8 @@ public final class TaskOutputs implements Closeable {
     private static String directory(Function1<Object, String> names, Object value) {
         try {
             return names.apply(value);
+        } catch (RondoException refusal) {
+            throw refusal;
         } catch (Exception e) {
             throw new IllegalArgumentException("The function that names the record's directory has failed: " + e, e);
         }

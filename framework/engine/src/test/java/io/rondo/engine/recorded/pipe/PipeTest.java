@@ -101,7 +101,7 @@ class PipeTest {
 
     @Test
     void bytesAndLongLinesPassUnchanged() throws Exception {
-        String odd = "\u00ff\u00fe\0x\n\n" + "\u00c3\u00a4".repeat(200_000) + "\n";
+        String odd = "x\n\u00ff\u00fe\0x\n\n" + "\u00c3\u00a4".repeat(200_000) + "\n";
         Map<String, byte[]> files = run(odd, lines -> lines.pipe("cat")).files().get("main");
         assertArrayEquals(odd.getBytes(ISO_8859_1), files.values().iterator().next());
         assertEquals(

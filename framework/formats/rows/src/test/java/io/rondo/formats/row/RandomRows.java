@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** Rows of a random schema, whose columns differ in their nulls, their order and the number of distinct values. */
 public final class RandomRows {
     /** Holds the values of any nested record. */
-    record Any(Object first, Object second) {}
+    record Any<T>(T first, T second) {}
 
     @SuppressWarnings("ArrayRecordComponent")
     record Scalars(
@@ -99,7 +99,7 @@ public final class RandomRows {
         return columns;
     }
 
-    private static RowType<Any> rowType(List<Source> columns) {
+    private static RowType<?> rowType(List<Source> columns) {
         return new RowType<>(
                 Any.class,
                 IntStream.range(0, columns.size())
@@ -137,7 +137,7 @@ public final class RandomRows {
     }
 
     private static Source record(Source first, Source second) {
-        return new Source(rowType(List.of(first, second)), () -> new Any(first.values.get(), second.values.get()));
+        return new Source(rowType(List.of(first, second)), () -> new Any<>(first.values.get(), second.values.get()));
     }
 
     private Source scalar() {
