@@ -37,7 +37,8 @@ class DocumentsTest {
             + "|system-tests)/[\\w./-]*\\w");
 
     /** A class name, optionally with a member. */
-    private static final Pattern TYPE = Pattern.compile("(?<![\\w./-])([A-Z]\\w*[a-z]\\w*+)(?:[.#](\\w++))?(?![/…-])");
+    private static final Pattern TYPE =
+            Pattern.compile("(?<![\\w./-]|-XX:)([A-Z]\\w*[a-z]\\w*+)(?:[.#](\\w++))?(?![/…-])");
 
     private static final Pattern SETTING = Pattern.compile("(?<![\\w./])rondo\\.[a-z][a-z.-]*[a-z]");
     private static final Pattern COMMENT = Pattern.compile("(?s)/\\*.*?\\*/|//[^\n]*");
