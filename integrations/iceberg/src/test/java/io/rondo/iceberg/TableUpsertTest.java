@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.SinkWriter;
+import io.rondo.base.log.Warnings;
 import io.rondo.formats.row.Column;
 import io.rondo.iceberg.Lake.Job;
 import java.io.IOException;
@@ -178,7 +179,9 @@ class TableUpsertTest {
                         BigDecimal.valueOf(i).setScale(value),
                         value));
             }
-            new Job<>(sink, rows).inFewFiles().run();
+            try (var _ = Warnings.watch(Map.of("rondo.accept", "changed-value"))) {
+                new Job<>(sink, rows).inFewFiles().run();
+            }
         }
         List<Keyed> rows = TableReadingTest.rows(lake.table("t").read(Keyed.class));
         assertEquals(3000, rows.size());

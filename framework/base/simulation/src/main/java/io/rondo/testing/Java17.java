@@ -9,9 +9,13 @@ public final class Java17 {
     private Java17() {}
 
     /** Skips the test unless {@code JAVA_17_HOME} names one, as {@code .ci/programs.sh} makes it do. */
-    public static String command() {
+    public static String home() {
         String home = System.getenv("JAVA_17_HOME");
         assumeTrue(home != null, "JAVA_17_HOME is not set");
-        return Path.of(home, "bin", "java").toString();
+        return home;
+    }
+
+    public static String command() {
+        return Path.of(home(), "bin", "java").toString();
     }
 }

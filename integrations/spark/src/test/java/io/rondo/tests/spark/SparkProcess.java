@@ -113,12 +113,9 @@ final class SparkProcess implements AutoCloseable {
 
     private static ProcessBuilder sparkSubmit(
             Path home, String scala, String master, List<String> flags, String... options) {
+        String javaHome = home.equals(HOME_3_5) ? Java17.home() : System.getProperty("java.home");
         List<String> command = new ArrayList<>();
-        command.add(
-                home.equals(HOME_3_5)
-                        ? Java17.command()
-                        : Path.of(System.getProperty("java.home"), "bin", "java")
-                                .toString());
+        command.add(javaHome + "/bin/java");
         command.add("@" + HOME.resolveSibling("java-options"));
         command.add("-XX:+UseSerialGC");
         command.addAll(flags);
@@ -129,6 +126,7 @@ final class SparkProcess implements AutoCloseable {
         command.add(JAR.toString());
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(ENVIRONMENT);
+        builder.environment().put("JAVA_HOME", javaHome); // for the executors
         builder.environment().putAll(Map.of("SPARK_HOME", home.toString(), "SPARK_SCALA_VERSION", scala));
         return builder;
     }

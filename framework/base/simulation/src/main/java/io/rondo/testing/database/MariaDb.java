@@ -91,7 +91,7 @@ public final class MariaDb implements AutoCloseable {
     }
 
     private String url(String database) {
-        return "jdbc:mariadb://127.0.0.1:" + port() + "/" + database + "?user=etl&password=" + PASSWORD;
+        return "jdbc:mariadb://127.0.0.1:" + port() + "/" + database + "?sslMode=disable&user=etl&password=" + PASSWORD;
     }
 
     /** Makes a database, and returns its URL. */
