@@ -250,8 +250,7 @@ class CopyIntoTargetTest extends CopyCommands {
         assertAdvises(", use -D rondo.csv=quote=none.", load(2, rows + "1,\"a\"b\n", "@out --sample 1"));
         Files.write(directory.resolve("in.csv"), (rows.repeat(100) + "1,café\n").getBytes(StandardCharsets.ISO_8859_1));
         assertAdvises(
-                ", use -D rondo.csv=charset=NAME.",
-                copy(1, "@in.csv @out --sample 1 --type n=String --fail-on-warning"));
+                "name its character set: -D rondo.csv=charset=", copy(2, "@in.csv @out --sample 1 --type n=String"));
         sql(Kind.POSTGRES, "CREATE TABLE walls (seen timestamp)");
         assertAdvises(
                 ". Give its type and pattern with --type.",
@@ -371,9 +370,12 @@ class CopyIntoTargetTest extends CopyCommands {
     }
 
     @Test
-    void aPaddedNumberIsStillAppended() throws Exception {
+    void aPaddedNumberIsAppendedOnlyAsADeclaredNumber() throws Exception {
         sql(Kind.POSTGRES, "CREATE TABLE agents (id int)");
-        load(0, "id\n007\n", databases.url(Kind.POSTGRES) + " --as agents --append");
+        String target = databases.url(Kind.POSTGRES) + " --as agents --append";
+        JsonNode refused = load(2, "id\n007\n", target);
+        assertTrue(refused.at("/failure/message").asText().contains("would lose its leading zero"), refused::toString);
+        load(0, "id\n007\n", target + " --type id=Integer");
         assertEquals(List.of("7"), postgres("SELECT id FROM agents"));
     }
 

@@ -208,10 +208,10 @@ class CopyTest extends ReadDatabases {
     }
 
     @Test
-    void aTitleThatIsLeftOutIsAWarning() throws Exception {
+    void aTitleIsLeftOutWithoutAWarning() throws Exception {
         Files.writeString(directory.resolve("in.csv"), "Sales\n\na,b\n1,2\n3,4\n");
-        assertRefused("title", "@in.csv @out --fail-on-warning");
-        assertEquals(1, copy(0, "@in.csv @out").path("warnings").size());
+        copy(0, "@in.csv @out.csv --fail-on-warning");
+        assertEquals(List.of("a,b", "1,2", "3,4"), lines("out.csv"));
     }
 
     @Test

@@ -120,6 +120,9 @@ final class OpenValues {
     /** The shape in which a column is passed on as the file spells it; empty if it is converted. */
     private Optional<Shape> asText(String name, Shape guess, Optional<Shape> wanted) throws Exception {
         if (guess.equals(DOCUMENT)) {
+            if (ofJson && wanted.equals(Optional.of(DOCUMENT)) && hasQuotedDocuments(name)) {
+                return Optional.of(TEXT);
+            }
             return wanted.filter(type -> !is(type, String.class)).isPresent()
                     ? Optional.empty()
                     : Optional.of(DOCUMENT);
@@ -148,12 +151,25 @@ final class OpenValues {
                 : Optional.empty();
     }
 
+    /** SQLite exports a column of JSON as strings that hold its text, apart from its numbers. */
+    private boolean hasQuotedDocuments(String name) {
+        List<String> texts = examples.textsOf(name);
+        return !hasNestedValues(name) && !texts.isEmpty() && texts.stream().allMatch(OpenValues::opensJson);
+    }
+
+    private boolean hasNestedValues(String name) {
+        return examples.of(name).stream().anyMatch(value -> value instanceof Map || value instanceof List);
+    }
+
+    private static boolean opensJson(String text) {
+        return text.matches("(?s)\\s*[{\\[\"].*");
+    }
+
     /** Whether the strings of a column are values of JSON. Exports often have a document's text in a string instead. */
     private boolean hasOwnStrings(String name) {
-        List<String> bare = examples.textsOf(name).stream()
-                .filter(text -> !text.matches("(?s)\\s*[{\\[\"].*"))
-                .toList();
-        if (examples.of(name).stream().anyMatch(value -> value instanceof Map || value instanceof List)
+        List<String> bare =
+                examples.textsOf(name).stream().filter(text -> !opensJson(text)).toList();
+        if (hasNestedValues(name)
                 || (bare.size() == examples.textsOf(name).size()
                         && bare.stream().anyMatch(text -> json.canonical(text).isEmpty()))) {
             return true;
