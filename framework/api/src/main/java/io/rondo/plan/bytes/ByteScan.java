@@ -49,6 +49,18 @@ public final class ByteScan {
         return ((all | partialWord(bytes, at, to - at)) & HIGH_BITS) == 0;
     }
 
+    /** The first position of a byte above 127 from {@code from} (inclusive) to {@code to} (exclusive), or {@code to}. */
+    static int endOfAscii(byte[] bytes, int from, int to) {
+        int at = from;
+        for (; to - at >= Long.BYTES; at += Long.BYTES) {
+            long high = word(bytes, at) & HIGH_BITS;
+            if (high != 0) {
+                return at + (Long.numberOfTrailingZeros(high) >>> 3);
+            }
+        }
+        return Math.min(to, at + (Long.numberOfTrailingZeros(partialWord(bytes, at, to - at) & HIGH_BITS) >>> 3));
+    }
+
     /**
      * The first position of a character from {@code from} (inclusive) to {@code to} (exclusive), or -1.
      *

@@ -132,8 +132,7 @@ public final class Utf8 {
     public static boolean isValid(byte[] bytes, int from, int to) {
         for (int at = from; at < to; ) {
             if (bytes[at] >= 0) {
-                long word = to - at >= Long.BYTES ? ByteScan.word(bytes, at) : ByteScan.partialWord(bytes, at, to - at);
-                at += Long.numberOfTrailingZeros(word & 0x8080808080808080L) >>> 3;
+                at = ByteScan.endOfAscii(bytes, at, to);
             } else if (isPair(bytes, at, to)) {
                 at += 2;
             } else {

@@ -2,6 +2,7 @@ package io.rondo.plan.format;
 
 import io.rondo.api.io.InputFile;
 import io.rondo.plan.bytes.ByteScan;
+import io.rondo.plan.bytes.Utf8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -100,9 +101,13 @@ public final class RecodedText extends InputStream {
             bytes.compact();
             int count = source.read(bytes.array(), bytes.position(), bytes.remaining());
             ended = count < 0;
-            CoderResult result = decoder.decode(
-                    bytes.position(bytes.position() + Math.max(0, count)).flip(), chars.clear(), ended);
-            recoded = decoder.charset().equals(StandardCharsets.UTF_8)
+            bytes.position(bytes.position() + Math.max(0, count)).flip();
+            boolean isUtf8 = decoder.charset().equals(StandardCharsets.UTF_8);
+            if (isUtf8) {
+                bytes.position(validStart(bytes.array(), bytes.limit()));
+            }
+            CoderResult result = decoder.decode(bytes, chars.clear(), ended);
+            recoded = isUtf8
                     ? ByteBuffer.wrap(bytes.array(), 0, bytes.position())
                     : ByteBuffer.wrap(chars.flip().toString().getBytes(StandardCharsets.UTF_8));
             for (int at = 0; (at = ByteScan.indexOf('\n', recoded.array(), at, recoded.limit()) + 1) > 0; ) {
@@ -113,5 +118,14 @@ public final class RecodedText extends InputStream {
             }
         }
         return recoded.hasRemaining();
+    }
+
+    /** The number of bytes that the decoder need not see: those up to the last of ASCII, if they are valid UTF-8. */
+    private static int validStart(byte[] block, int length) {
+        int end = length;
+        while (end > 0 && block[end - 1] < 0) {
+            end--;
+        }
+        return Utf8.isValid(block, 0, end) ? end : 0;
     }
 }
