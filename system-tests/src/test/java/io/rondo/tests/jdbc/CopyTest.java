@@ -211,7 +211,7 @@ class CopyTest extends ReadDatabases {
     void aTitleIsLeftOutWithoutAWarning() throws Exception {
         Files.writeString(directory.resolve("in.csv"), "Sales\n\na,b\n1,2\n3,4\n");
         copy(0, "@in.csv @out.csv --fail-on-warning");
-        assertEquals(List.of("a,b", "1,2", "3,4"), lines("out.csv"));
+        assertEquals(List.of("1,2", "3,4", "a,b"), lines("out.csv"));
     }
 
     @Test

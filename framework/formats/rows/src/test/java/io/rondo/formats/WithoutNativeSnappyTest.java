@@ -1,17 +1,13 @@
 package io.rondo.formats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.formats.AllFormatsTest.Format;
-import io.rondo.formats.file.SnappyBlocks;
-import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +39,7 @@ class WithoutNativeSnappyTest {
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), output);
+        assertTrue(output.contains("pure-java"), output);
         assertEquals(ROWS.toString(), Snappy.uncompressString(Files.readAllBytes(block)));
     }
 
@@ -50,14 +47,7 @@ class WithoutNativeSnappyTest {
     public static void main(String[] arguments) throws IOException {
         Format.PARQUET.assertKeeps(Row.class, ROWS);
         Format.AVRO.assertKeeps(Row.class, ROWS);
-        assertThrows(LinkageError.class, () -> Snappy.maxCompressedLength(0));
         Path file = Path.of(arguments[0]);
-        byte[] block = Files.readAllBytes(file);
-        byte[] plain = new byte[(int) SnappyBlocks.plainLength(block, block.length)];
-        SnappyBlocks.decompress(block, block.length, plain);
-        ByteOutput again = new ByteOutput(1);
-        SnappyBlocks.compress(plain, 0, plain.length, again);
-        assertTrue(again.position < plain.length);
-        Files.write(file, Arrays.copyOf(again.bytes, again.position));
+        Files.write(file, Snappy.compress(Snappy.uncompress(Files.readAllBytes(file))));
     }
 }

@@ -4,7 +4,6 @@ import com.github.luben.zstd.RecyclingBufferPool;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.FileStreams;
-import io.rondo.formats.file.SnappyBlocks;
 import io.rondo.formats.row.BadValue;
 import io.rondo.plan.format.RecordLimit;
 import java.io.ByteArrayInputStream;
@@ -22,6 +21,7 @@ import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DecoderFactory;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
+import org.xerial.snappy.Snappy;
 
 /**
  * Reads the blocks of a container file, one after the other. The library would decompress a block of any size; here one
@@ -131,9 +131,9 @@ final class AvroBlocks {
         if (end <= 0) {
             throw damaged();
         }
-        int size = allowed(SnappyBlocks.plainLength(stored, end));
+        int size = allowed(Integer.toUnsignedLong(Snappy.uncompressedLength(stored, 0, end)));
         bytes = withRoom(bytes, size);
-        SnappyBlocks.decompress(stored, end, bytes);
+        Snappy.uncompress(stored, 0, end, bytes, 0);
         CRC32 actual = new CRC32();
         actual.update(bytes, 0, size);
         if ((int) actual.getValue() != ByteBuffer.wrap(stored).getInt(end)) {

@@ -38,7 +38,6 @@ public record AvroEncoding(String compression) implements RowEncoding {
     }
 
     private CodecFactory codec() {
-        AvroSnappy.registerIfMissing();
         return CodecFactory.fromString(
                 switch (compression) {
                     case "none" -> DataFileConstants.NULL_CODEC;

@@ -37,7 +37,6 @@ abstract class ContainerReader implements Closeable {
             throw new BadValue(
                     SequenceFileAdvice.about(file).orElse("it does not begin as an Avro container file does"));
         }
-        AvroSnappy.registerIfMissing();
         try (var header = new DataFileReader<>(new Seekable(file), new NoRows())) {
             schema = header.getSchema();
             JulianTimes.of(header::getMetaString, JulianTimes.Kind.INSTANT)

@@ -1,7 +1,6 @@
 package io.rondo.formats.parquet.write;
 
 import com.github.luben.zstd.Zstd;
-import io.rondo.formats.file.SnappyBlocks;
 import io.rondo.plan.bytes.ByteOutput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.GZIPOutputStream;
+import org.xerial.snappy.Snappy;
 
 /** Compresses the pages of one file. Once it {@linkplain #allowsThreads allows threads}, several may call it at once. */
 final class PageCompressor {
@@ -95,7 +95,8 @@ final class PageCompressor {
             compressed.writeByte((length - 1) >>> 8);
             compressed.write(bytes, 0, length);
         } else {
-            SnappyBlocks.compress(bytes, 0, length, compressed);
+            compressed.ensure(Snappy.maxCompressedLength(length));
+            compressed.position += Snappy.compress(bytes, 0, length, compressed.bytes, compressed.position);
         }
         List<ByteBuffer> body = store.keep(compressed.bytes, compressed.position);
         compressed.clear();
