@@ -128,7 +128,8 @@ class ArchitectureTest {
                     "io.rondo.formats.parquet.."),
             new Confinement("Jackson", List.of("com.fasterxml.jackson.."), "io.rondo.formats.json.."),
             new Confinement("Avro", List.of("org.apache.avro.."), "io.rondo.formats.avro"),
-            new Confinement("Snappy", List.of("org.xerial.."), "io.rondo.formats.file"),
+            new Confinement(
+                    "Snappy", List.of("org.xerial.."), "io.rondo.formats.avro", "io.rondo.formats.parquet.write"),
             new Confinement(
                     "Parquet and Brotli",
                     List.of("org.apache.parquet..", "org.brotli.."),
