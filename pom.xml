@@ -106,7 +106,7 @@
 
     <archunit.version>1.5.1</archunit.version>
     <asm.version>9.11.1</asm.version> <!-- must read the class files of the newest Java -->
-    <assertj.version>3.27.7</assertj.version>
+    <assertj.version>3.12.2</assertj.version> <!-- Hadoop's contract tests do not link with later ones -->
     <avro.version>1.12.2</avro.version> <!-- Iceberg fails with Hadoop's 1.11, and Hadoop works with this -->
     <aws-sdk.version>2.61.10</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
