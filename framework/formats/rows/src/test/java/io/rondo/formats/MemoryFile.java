@@ -82,7 +82,7 @@ public final class MemoryFile implements InputFile {
         return rows;
     }
 
-    FileSlice slice(int start, int most) {
+    public FileSlice slice(int start, int most) {
         return new FileSlice("file:/" + name, "", start, Math.min(most, bytes.length - start), bytes.length, List.of());
     }
 

@@ -142,6 +142,20 @@ class TablesOfPeopleTest {
     }
 
     @Test
+    void aFirstRowWithADateAndACodeIsNotTakenForTheHeader() throws Exception {
+        String rows = "31.12.2015;DG;Land;357385,71/31.12.2015;01;Nord;15802,49/31.12.2015;02;Süd;755,29/"
+                + "31.12.2015;03;Ost;47615,87/31.12.2015;04;West;419,86/";
+        Path file = file("a.csv", rows + "__________/" + "A remark/".repeat(14));
+        assertRefused(file, "footer=15");
+        assertRefused(file("b.csv", rows), "line 1", "header=false");
+        assertEquals(5, read(file, "header=false footer=15").size());
+        assertEquals(
+                2,
+                read(file("c.csv", "town,2020-01-01,2020-01-02/Oslo,1,2/Rome,3,5/"), "")
+                        .size());
+    }
+
+    @Test
     void aLastRowThatIsCutShortIsNotTakenForAFooter() throws Exception {
         Path file = file("a.csv", "id,name,n/1,a,5/2,b,7/3,c");
         assertRefused(file, "line 4", "footer=1", "footer=0 short-rows");

@@ -1,5 +1,6 @@
 package io.rondo.formats.csv;
 
+import io.rondo.plan.bytes.ByteScan;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -105,6 +106,11 @@ final class CsvHead {
 
     boolean hasLine(int at) throws IOException {
         return text.hasLine(at);
+    }
+
+    /** Whether the lines that have been read have this character of ASCII. */
+    boolean hasRead(char character) {
+        return ByteScan.indexOf(character, text.bytes(), start, text.end()) >= 0;
     }
 
     int nextLine(int at) {

@@ -15,7 +15,7 @@ final class RowCheck {
     static final byte END_OF_FILE = 0x1A;
 
     /** More lines than these are not suspected of being a footer. */
-    static final int MAX_FOOTER_LINES = 10;
+    static final int MAX_FOOTER_LINES = 50;
 
     private final CsvScanner scanner;
     private final CsvText text;

@@ -1,5 +1,6 @@
 package io.rondo.formats.csv;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -43,18 +44,25 @@ final class Subheader {
         boolean certain = false;
         for (List<String> row : top) {
             Set<String> words = new HashSet<>();
-            int values = 0;
+            List<Integer> others = new ArrayList<>();
             for (int column = 0; column < row.size(); column++) {
                 String text = row.get(column);
-                if (!isMissing(text) && holdsValues(data, column)) {
-                    if (VALUE.matcher(text).matches() || cells(data, column).contains(text)) {
-                        values++;
-                    } else {
-                        words.add(text);
-                    }
+                if (isMissing(text)) {
+                    continue;
+                } else if (!VALUE.matcher(text).matches()
+                        && holdsValues(data, column)
+                        && !cells(data, column).contains(text)) {
+                    words.add(text);
+                } else {
+                    others.add(column);
                 }
             }
-            if (words.size() <= WORDS_PER_VALUE * values) {
+            if (words.isEmpty()
+                    || words.size()
+                            <= WORDS_PER_VALUE
+                                    * others.stream()
+                                            .filter(column -> holdsValues(data, column))
+                                            .count()) {
                 return false;
             }
             certain |= words.size() > 1
@@ -65,9 +73,17 @@ final class Subheader {
     }
 
     private static boolean holdsValues(List<List<String>> data, int column) {
-        List<String> cells = cells(data, column);
-        return cells.size() > 1
-                && 5 * cells.stream().filter(VALUE.asMatchPredicate()).count() >= 4L * cells.size();
+        int values = 0;
+        int words = 0;
+        for (int row = 0; row < data.size() && 5 * words <= data.size(); row++) {
+            String text = column < data.get(row).size() ? data.get(row).get(column) : "";
+            if (VALUE.matcher(text).matches()) {
+                values++;
+            } else if (!isMissing(text)) {
+                words++;
+            }
+        }
+        return values > 1 && values >= 4 * words;
     }
 
     private static List<String> cells(List<List<String>> data, int column) {

@@ -24,6 +24,9 @@ final class TableGuess {
 
     private static final Pattern YEAR = Pattern.compile(" *(1[89]|20)\\d\\d *");
 
+    private static final Pattern DATE = Pattern.compile(" *\\d{1,4}([-./])\\d\\d?\\1\\d{1,4}([ T].*)?");
+
+    private static final Pattern PLAIN_NUMBER = Pattern.compile(" *-?\\d+([.,]\\d+)? *");
     private static final Pattern NO_VALUE = Pattern.compile("(?i)\\s*(|\\?|NA|N/A|NULL|None|NaN|\\\\N)\\s*");
     private static final Pattern DECIMAL_COMMA = Pattern.compile("-?[\\d.]+(,\\d+)?");
 
@@ -68,7 +71,7 @@ final class TableGuess {
         return above.stream().filter(row -> row.filledFields() > 1).count() > MAX_FACTS
                 || above.stream().anyMatch(row -> {
                     long numbers = row.values().stream()
-                            .filter(value -> value.strip().matches("-?\\d+([.,]\\d+)?"))
+                            .filter(PLAIN_NUMBER.asMatchPredicate())
                             .count();
                     boolean isWide = !spaced && row.width() >= table.header().width();
                     return (row.filledFields() > 2 && (isWide || numbers > (spaced ? row.width() / 2 : 0)))
@@ -117,10 +120,13 @@ final class TableGuess {
                             "line " + line
                                     + " is taken for a row, and not for a header. If it names the columns, use -D rondo.csv=header=true"));
         } else if (options.header() && !hasHeader && isInDoubt(head.row(best.syntax(), start), best.rows())) {
+            String choice = ". If it is a row, use -D rondo.csv=header=false, and otherwise -D rondo.csv=header=true";
             notes.accept(
-                    Note.warning(
-                            "line " + line
-                                    + " is taken for the header, although little sets it apart. If it is a row, use -D rondo.csv=header=false, and otherwise -D rondo.csv=header=true"));
+                    hasDateAboveDates(head.row(best.syntax(), start), best.rows())
+                            ? Note.refusal("line " + line + " has a word above numbers, as a header does, and a date"
+                                    + " above dates, as a row does" + choice)
+                            : Note.warning("line " + line + " is taken for the header, although little sets it apart"
+                                    + choice));
         }
         return table.names() == null || options.isOn(CsvOption.LONG_ROWS)
                 ? table
@@ -129,6 +135,13 @@ final class TableGuess {
 
     private static boolean isInDoubt(Row names, List<Row> rows) {
         return !namesNumbers(names, rows) || hasNumbers(names, rows);
+    }
+
+    private static boolean hasDateAboveDates(Row names, List<Row> rows) {
+        List<Row> below = rows.subList(rows.indexOf(names) + 1, rows.size());
+        return IntStream.range(0, names.width())
+                .anyMatch(column ->
+                        DATE.matcher(names.values().get(column)).matches() && holdsMostly(DATE, below, column));
     }
 
     /** Adds the columns that most rows have beyond the header, if any of those rows has a value there. */
@@ -174,12 +187,14 @@ final class TableGuess {
     }
 
     private static Shape bestShape(CsvHead head, List<CsvSyntax> syntaxes) throws IOException {
-        Shape best = null;
-        for (CsvSyntax syntax : syntaxes) {
-            Shape shape = Shape.of(head, syntax);
-            best = best == null || shape.beats(best) ? shape : best;
-        }
         Shape usual = Shape.of(head, syntaxes.get(0));
+        Shape best = usual;
+        for (CsvSyntax syntax : syntaxes.subList(1, syntaxes.size())) {
+            if (head.hasRead(syntax.delimiter())) {
+                Shape shape = Shape.of(head, syntax);
+                best = shape.beats(best) ? shape : best;
+            }
+        }
         // In a list of words, one may have a semicolon. A header above no rows is less likely.
         boolean onlyLast = best.alike() == 1
                 && best.rows().size() > 1
@@ -353,13 +368,14 @@ final class TableGuess {
         return 20 * count > rows.size();
     }
 
-    /** Years may be names. */
+    /** Years may be names, and so may dates above plain numbers. */
     private static boolean hasNumbers(Row first, List<Row> rows) {
         List<Row> below = rows.subList(rows.indexOf(first) + 1, rows.size());
         for (int column = 0; column < first.width(); column++) {
             String value = first.values().get(column);
             if (NUMBER_OR_TIME.matcher(value).matches()
-                    && (!YEAR.matcher(value).matches() || holdsMostly(YEAR, below, column))) {
+                    && (!YEAR.matcher(value).matches() || holdsMostly(YEAR, below, column))
+                    && !(DATE.matcher(value).matches() && holdsMostly(PLAIN_NUMBER, below, column))) {
                 return true;
             }
         }

@@ -70,7 +70,7 @@ public final class PlaceSearch {
     }
 
     private static RowPlace in(JsonFile file, String path, RowPlace ofFirst) throws IOException {
-        try (JsonParser parser = JsonText.parsers().createParser(new RecordedText(new JsonText(file)))) {
+        try (JsonParser parser = JsonText.parsers().createParser(new JsonOutline(new JsonText(file)))) {
             var search = new PlaceSearch(parser, file.slice().uri());
             try {
                 parser.nextToken();

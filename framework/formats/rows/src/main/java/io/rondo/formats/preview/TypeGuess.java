@@ -146,7 +146,7 @@ final class TypeGuess {
         }
         // Times come last, and whether 20240131 is one depends on its digits.
         if (left.get(left.size() - 1).isTime() ? seen.repeatsTime(text) : !quoted && seen.repeatsNumber(text, style)) {
-            if (text.indexOf('.') >= 0 && !left.get(0).isTime()) {
+            if (!typed && text.indexOf('.') >= 0 && !left.get(0).isTime()) {
                 numberDoubts.add(text);
             }
             return false;
