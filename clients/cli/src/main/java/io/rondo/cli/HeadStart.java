@@ -78,7 +78,7 @@ final class HeadStart {
     }
 
     /**
-     * The first search for a service or for a program's class opens all jars. And Java 17 archives no class of ASM, as
+     * The first search for a service or for a program's class opens all jars. And Java archives no class of ASM, as
      * their format is too old, so the planner would wait while they are read and verified.
      */
     private static void loadLibraries() {

@@ -1,7 +1,5 @@
 package io.rondo.cli;
 
-import io.rondo.authority.Authority;
-import io.rondo.authority.Holder;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
@@ -19,8 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -61,14 +57,23 @@ final class TrainingRun {
     }
 
     /** Loads the classes of TLS, which each task's process on a network needs. */
-    static void shakeHands(Path directory) throws GeneralSecurityException, IOException {
+    static void shakeHands(Path directory) throws GeneralSecurityException, IOException, InterruptedException {
         Address loopback = new Address("127.0.0.1", 0);
-        Authority.create(directory);
+        Path bundle = directory.resolveSibling("bundle");
+        new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        TrainingAuthority.class.getName(),
+                        directory.toString(),
+                        loopback.host(),
+                        bundle.toString())
+                .inheritIO()
+                .start()
+                .waitFor();
         try (Closer closer = new Closer()) {
-            Holder host = Holder.host(List.of(loopback.host()), Set.of(PeerRole.MASTER), false);
-            Secrets secrets =
-                    Secrets.load(closer.add(Authority.open(directory)).renew(host, Authority.DEFAULT_LIFETIME));
-            RpcNetwork network = closer.add(new GrpcNetwork(PeerRole.MASTER, secrets));
+            RpcNetwork network = closer.add(new GrpcNetwork(PeerRole.MASTER, Secrets.load(bundle)));
             RpcServices echo = new RpcServices()
                     .on(RevocationExchange.EXCHANGE, (list, caller) -> CompletableFuture.completedFuture(list));
             network.client(closer.add(network.serve(loopback, echo)).address())

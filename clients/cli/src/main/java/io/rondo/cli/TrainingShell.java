@@ -15,7 +15,8 @@ final class TrainingShell {
     private TrainingShell() {}
 
     /** @param args the shell's main class, which is in an integration, and the directory to work in */
-    public static void main(String[] args) throws GeneralSecurityException, IOException, ReflectiveOperationException {
+    public static void main(String[] args)
+            throws GeneralSecurityException, IOException, InterruptedException, ReflectiveOperationException {
         Method execute = Class.forName(args[0]).getMethod("execute", String[].class);
         Path file = Files.writeString(Path.of(args[1], "in"), "some words\n");
         int exit = 0;
