@@ -60,7 +60,7 @@ final class TrainingRun {
     static void shakeHands(Path directory) throws GeneralSecurityException, IOException, InterruptedException {
         Address loopback = new Address("127.0.0.1", 0);
         Path bundle = directory.resolveSibling("bundle");
-        new ProcessBuilder(
+        int exitCode = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
@@ -72,6 +72,9 @@ final class TrainingRun {
                 .inheritIO()
                 .start()
                 .waitFor();
+        if (exitCode != 0) {
+            throw new IOException("the JVM that makes certificates has ended with exit code " + exitCode);
+        }
         try (Closer closer = new Closer()) {
             RpcNetwork network = closer.add(new GrpcNetwork(PeerRole.MASTER, Secrets.load(bundle)));
             RpcServices echo = new RpcServices()

@@ -100,6 +100,14 @@ class FreshCloneTest {
         }
     }
 
+    /** Checking a jar's signature takes longer than a small job. */
+    @Test
+    void aCommandLoadsNoClassOfASignedJar() throws Exception {
+        String loaded = succeed(clone, "RONDO_JAVA_OPTS=-Xlog:class+load bin/settings");
+        assertTrue(loaded.contains("io.rondo.cli.SettingsCommand"));
+        assertFalse(loaded.contains("org.bouncycastle"));
+    }
+
     private static void follow(String page) throws Exception {
         List<PageSteps.Step> steps = PageSteps.of(Files.readString(clone.resolve(page)));
         assertFalse(steps.isEmpty(), page);

@@ -229,6 +229,11 @@ class JsonTest {
         assertTrue(message.contains("--json-path items") && message.contains("--json-path ."), message);
     }
 
+    @Test
+    void aFirstLineThatIsCutLeavesTheRowsAtTheTop() throws IOException {
+        assertEquals(RowPlace.TOP.path(), place("{'tags':[],'items':[{'a':1\n{'tags':[],'items':[]}\n", ""));
+    }
+
     private static void assertInDoubt(String text, String part) {
         String message = assertThrows(IllegalPlan.class, () -> place(text, "")).getMessage();
         assertTrue(message.contains(part), message);

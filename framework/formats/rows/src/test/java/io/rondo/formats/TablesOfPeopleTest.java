@@ -156,6 +156,23 @@ class TablesOfPeopleTest {
     }
 
     @Test
+    void datesAndVersionsInAFirstRowAreValues() throws Exception {
+        assertEquals(
+                3, read(file("a.csv", "numpy,1.26.4/pytz,2024.1/six,1.16/"), "").size());
+        String times = "2024-03-05 10:00 AM,%s/2024-03-05 11:00 AM,%s/2024-03-05 11:30 AM,%s/";
+        assertEquals(
+                3, read(file("b.csv", times.formatted("in", "out", "view")), "").size());
+        assertRefused(file("c.csv", times.formatted("DG", "01", "02")), "line 1", "header=false");
+    }
+
+    @Test
+    void aSmallTableIsNotTakenForTheTitleOfItsRemarks() throws Exception {
+        Path file = file("a.csv", "name,n/a,1/b,2/c,3/" + "Remarks/".repeat(6) + "More remarks/".repeat(9));
+        assertRefused(file, "skip=0");
+        assertEquals(3, read(file, "skip=0 footer=15").size());
+    }
+
+    @Test
     void aLastRowThatIsCutShortIsNotTakenForAFooter() throws Exception {
         Path file = file("a.csv", "id,name,n/1,a,5/2,b,7/3,c");
         assertRefused(file, "line 4", "footer=1", "footer=0 short-rows");

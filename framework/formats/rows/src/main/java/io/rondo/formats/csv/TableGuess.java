@@ -33,6 +33,9 @@ final class TableGuess {
     /** The most rows that are taken for a block of facts above the table. */
     private static final int MAX_FACTS = 20;
 
+    /** More lines with several fields above a single column may be a table, and the column its remarks. */
+    private static final int MAX_FACTS_ABOVE_A_COLUMN = 2;
+
     /** The fewest rows in which a frequent value stands. */
     private static final int FREQUENT = 3;
 
@@ -68,7 +71,8 @@ final class TableGuess {
      */
     private static boolean mayBeRows(List<Row> above, CsvTable table, CsvOptions options) {
         boolean spaced = options.isOn(CsvOption.SPACES);
-        return above.stream().filter(row -> row.filledFields() > 1).count() > MAX_FACTS
+        long filled = above.stream().filter(row -> row.filledFields() > 1).count();
+        return filled > (table.header().width() > 1 ? MAX_FACTS : MAX_FACTS_ABOVE_A_COLUMN)
                 || above.stream().anyMatch(row -> {
                     long numbers = row.values().stream()
                             .filter(PLAIN_NUMBER.asMatchPredicate())
@@ -119,14 +123,16 @@ final class TableGuess {
                     Note.notice(
                             "line " + line
                                     + " is taken for a row, and not for a header. If it names the columns, use -D rondo.csv=header=true"));
-        } else if (options.header() && !hasHeader && isInDoubt(head.row(best.syntax(), start), best.rows())) {
+        } else if (options.header() && !hasHeader) {
+            Row names = head.row(best.syntax(), start);
             String choice = ". If it is a row, use -D rondo.csv=header=false, and otherwise -D rondo.csv=header=true";
-            notes.accept(
-                    hasDateAboveDates(head.row(best.syntax(), start), best.rows())
-                            ? Note.refusal("line " + line + " has a word above numbers, as a header does, and a date"
-                                    + " above dates, as a row does" + choice)
-                            : Note.warning("line " + line + " is taken for the header, although little sets it apart"
-                                    + choice));
+            if (hasDateAboveDates(names, best.rows())) {
+                notes.accept(Note.refusal("line " + line + " has a word above numbers, as a header does, and a date"
+                        + " above dates, as a row does" + choice));
+            } else if (isInDoubt(names, best.rows())) {
+                notes.accept(Note.warning(
+                        "line " + line + " is taken for the header, although little sets it apart" + choice));
+            }
         }
         return table.names() == null || options.isOn(CsvOption.LONG_ROWS)
                 ? table
@@ -349,6 +355,7 @@ final class TableGuess {
             return true;
         }
         return (hasNumbers(first, rows)
+                        || hasDateAboveDates(first, rows)
                         || IntStream.range(0, first.width()).anyMatch(column -> isFrequent(first, column, rows)))
                 && wordsAboveNumbers(first, rows).allMatch(word -> word.chars().anyMatch(Character::isDigit));
     }
@@ -368,18 +375,20 @@ final class TableGuess {
         return 20 * count > rows.size();
     }
 
-    /** Years may be names, and so may dates above plain numbers. */
+    /** Years may be names, and so may several dates above plain numbers. */
     private static boolean hasNumbers(Row first, List<Row> rows) {
         List<Row> below = rows.subList(rows.indexOf(first) + 1, rows.size());
+        int dates = 0;
         for (int column = 0; column < first.width(); column++) {
             String value = first.values().get(column);
-            if (NUMBER_OR_TIME.matcher(value).matches()
-                    && (!YEAR.matcher(value).matches() || holdsMostly(YEAR, below, column))
-                    && !(DATE.matcher(value).matches() && holdsMostly(PLAIN_NUMBER, below, column))) {
+            if (DATE.matcher(value).matches() && holdsMostly(PLAIN_NUMBER, below, column)) {
+                dates++;
+            } else if (NUMBER_OR_TIME.matcher(value).matches()
+                    && (!YEAR.matcher(value).matches() || holdsMostly(YEAR, below, column))) {
                 return true;
             }
         }
-        return false;
+        return dates == 1;
     }
 
     private static boolean namesNumbers(Row row, List<Row> rows) {

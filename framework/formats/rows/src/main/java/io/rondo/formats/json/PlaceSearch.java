@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.io.JsonEOFException;
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.executed.connector.Connectors;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -70,7 +71,11 @@ public final class PlaceSearch {
     }
 
     private static RowPlace in(JsonFile file, String path, RowPlace ofFirst) throws IOException {
-        try (JsonParser parser = JsonText.parsers().createParser(new JsonOutline(new JsonText(file)))) {
+        return in(file, new JsonOutline(new JsonText(file)), path, ofFirst);
+    }
+
+    private static RowPlace in(JsonFile file, InputStream text, String path, RowPlace ofFirst) throws IOException {
+        try (JsonParser parser = JsonText.parsers().createParser(text)) {
             var search = new PlaceSearch(parser, file.slice().uri());
             try {
                 parser.nextToken();
@@ -84,6 +89,8 @@ public final class PlaceSearch {
             } catch (JsonProcessingException e) { // the reader of the rows says what is wrong
                 if (!path.isEmpty()) {
                     return RowPlace.of(path);
+                } else if (text instanceof JsonOutline) { // only the whole text tells a cut file from a broken line
+                    return in(file, new RecordedText(new JsonText(file)), path, ofFirst);
                 }
                 return e instanceof JsonEOFException && search.anyLikely
                         ? new RowPlace(
