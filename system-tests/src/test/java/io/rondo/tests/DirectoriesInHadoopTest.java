@@ -63,7 +63,7 @@ class DirectoriesInHadoopTest {
     @Test
     void aHandleFindsAFileBelowASealedDirectoryAfterARename() throws IOException {
         try (MiniCluster cluster =
-                        MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.none()));
+                        MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.ofUser()));
                 FileSystem store = new RondoFileSystem()) {
             store.initialize(URI.create("rondo://" + cluster.master().orElseThrow()), new Configuration());
             cluster.run(TestJob.of(TwoDirectories.class, "rondo:/out"));

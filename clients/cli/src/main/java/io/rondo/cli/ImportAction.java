@@ -7,7 +7,6 @@ import io.rondo.base.rpc.grpc.GrpcNetwork;
 import io.rondo.base.security.Secrets;
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.transfer.TcpBulkNetwork;
-import io.rondo.command.DaemonCommand;
 import io.rondo.command.Printout;
 import io.rondo.command.SettingOptions;
 import io.rondo.coordination.Coordination;
@@ -54,7 +53,7 @@ final class ImportAction {
         Settings settings = SettingOptions.with(SettingOptions.given(line));
         Set<String> without = line.hasOption(WITHOUT) ? Set.copyOf(List.of(line.getOptionValues(WITHOUT))) : Set.of();
         int quorum = settings.number(SettingKey.WRITE_QUORUM);
-        Secrets secrets = DaemonCommand.secrets(settings);
+        Secrets secrets = Secrets.ofDaemon(settings);
         try (Coordination coordination = ZooKeeperCoordination.connect(ZooKeeperSettings.of(settings, secrets));
                 GrpcNetwork rpc = new GrpcNetwork(PeerRole.STORAGE, secrets);
                 TcpBulkNetwork bulk = new TcpBulkNetwork(PeerRole.STORAGE, secrets)) {

@@ -96,7 +96,7 @@ class ShowStepTest {
     @Test
     void theFirstRowsOfASortComeFromACluster() {
         try (MiniCluster cluster =
-                MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.none()))) {
+                MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.ofUser()))) {
             submit(
                     ExitCode.SUCCEEDED,
                     "sorted",

@@ -145,7 +145,7 @@ class SkewCommandTest {
     @Test
     void aClusterTellsWhoeverWaitsOrAsks() throws IOException {
         try (MiniCluster cluster =
-                MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.none()))) {
+                MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.ofUser()))) {
             String master = cluster.master().orElseThrow().toString();
             String job = submit("null", 2_400_000, "--cluster", master, "--detach", "--quiet")
                     .strip();

@@ -143,7 +143,7 @@ class WarningsCommandTest {
     @Test
     void aTaskOnAClusterWarnsWhoeverWaitsForItsJob() {
         try (MiniCluster cluster =
-                MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.none()))) {
+                MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.ofUser()))) {
             String job = cluster.run(Warns.class, 0, uri("in"), uri("copy")).job();
             String master = cluster.master().orElseThrow().toString();
             Printed printed =

@@ -8,12 +8,14 @@ import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.codec.NoCodecException;
 import io.rondo.engine.planned.analysis.TaskCode;
+import io.rondo.engine.planned.io.Passwords;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.RecordTypes;
 import io.rondo.formats.avro.StoredRecords;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -32,8 +34,13 @@ final class LambdaProgram implements Program, TaskCode.OfLambda {
     private Object lambda;
     private RecordTypes storedTypes;
 
+    /** What may be a password stays out of the journal. */
     static boolean fitsArgument(byte[] lambda) {
-        return lambda.length <= MAX_ARGUMENT_BYTES;
+        if (lambda.length > MAX_ARGUMENT_BYTES) {
+            return false;
+        }
+        String text = new String(lambda, StandardCharsets.ISO_8859_1);
+        return Passwords.hiddenIn(text).equals(text);
     }
 
     /** @param output where the dataset of a query is stored; empty for a program */

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 
 /** Makes the credentials of a {@link ProcessCluster} in a directory. Each process gets only those that it needs. */
 final class ClusterSecrets {
-    private static final List<String> ROLES = List.of("client", "worker", "task", "storage", "master", "zookeeper");
     /** The person who has started a cluster with certificates. */
     private static final String ADMINISTRATOR = "admin";
 
@@ -46,11 +45,11 @@ final class ClusterSecrets {
      */
     void make(Map<String, String> hosts, boolean ensemble) throws IOException {
         Path all = directory.resolve("all");
-        Secrets.generate(all, ROLES);
+        Secrets.generate(all, Secrets.ROLES);
         Secrets.share(all, directory.resolve("client"), List.of("client"));
         Secrets.share(all, directory.resolve("worker"), List.of("worker", "task"));
-        Secrets.share(all, directory.resolve("storage"), ROLES);
-        Secrets.share(all, directory.resolve("master"), ROLES);
+        Secrets.share(all, directory.resolve("storage"), Secrets.ROLES);
+        Secrets.share(all, directory.resolve("master"), Secrets.ROLES);
         Secrets.share(all, directory.resolve("zookeeper"), List.of("zookeeper"));
         if (certificates) {
             try {
@@ -117,6 +116,8 @@ final class ClusterSecrets {
                 ? Map.of(
                         SettingKey.GROUPS.key(),
                         directory.resolve("groups").toString(),
+                        SettingKey.TASK_USERS.key(),
+                        SettingKey.NO_TASK_USERS,
                         SettingKey.AUDIT_LOG.key(),
                         logs.resolve("audit").toString())
                 : Map.of();

@@ -86,7 +86,7 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     private static ProcessCluster start(MiniClusterSettings shape, Machines machines, boolean certificates) {
-        if (shape.settings().has(SettingKey.TASK_USERS)) {
+        if (!List.of("", SettingKey.NO_TASK_USERS).contains(shape.settings().text(SettingKey.TASK_USERS))) {
             throw RondoException.user(
                     "bad-task-users",
                     "A minicluster's directory is closed to other users, so rondo.task-users is for a "

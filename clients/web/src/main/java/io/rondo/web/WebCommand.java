@@ -63,7 +63,9 @@ public final class WebCommand extends DaemonCommand {
                     ErrorCode.NO_CLUSTER, "Name the cluster with --cluster host:port, or set rondo.cluster.");
         }
         Address bind = bind(line, settings);
-        if (!secrets(settings).hasBundle()) { // a minicluster leaves its secret when it has started
+        if (Secrets.named(settings)
+                .filter(Secrets::hasBundle)
+                .isEmpty()) { // a minicluster leaves its secret when it has started
             Secrets.requireLoopback(bind.host());
             new StartupWait(LoggerFactory.getLogger(WebCommand.class), "a master")
                     .retrying(() -> RemoteStore.open(PeerRole.CLIENT, settings.text(SettingKey.CLUSTER), settings)

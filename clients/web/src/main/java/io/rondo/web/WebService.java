@@ -7,9 +7,9 @@ import io.rondo.base.metrics.Monitored;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.security.AccessControl;
+import io.rondo.base.security.Secrets;
 import io.rondo.base.time.Clock;
 import io.rondo.command.AnnouncedHost;
-import io.rondo.command.DaemonCommand;
 import io.rondo.dfs.client.AddressProbe;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.client.RemoteStore;
@@ -38,7 +38,7 @@ public final class WebService {
      * @param closer takes all that must be closed, also if the start fails
      */
     public WebService(Address bind, Settings settings, Closer closer) {
-        PeerRole role = DaemonCommand.secrets(settings).hasBundle() ? PeerRole.WEB : PeerRole.CLIENT;
+        PeerRole role = Secrets.named(settings).filter(Secrets::hasBundle).isPresent() ? PeerRole.WEB : PeerRole.CLIENT;
         remote = closer.add(RemoteStore.open(role, settings.text(SettingKey.CLUSTER), settings));
         if (role == PeerRole.CLIENT) {
             remote.mustAnswer(); // only without certificates: an installed server may start before the masters
@@ -83,7 +83,7 @@ public final class WebService {
         return server.address();
     }
 
-    /** What visitors must show; empty if they show certificates, or nothing. */
+    /** What visitors must show; empty if they show certificates. */
     String token() {
         return token;
     }

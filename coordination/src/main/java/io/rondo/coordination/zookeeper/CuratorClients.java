@@ -253,7 +253,8 @@ final class CuratorClients {
                         ErrorCode.NOT_AUTHENTICATED,
                         "ZooKeeper at " + address + " requires its secret, and this process has "
                                 + (credential == null ? "none" : "another")
-                                + ": all processes need the same zookeeper.secret in the directory rondo.secrets.");
+                                + ": all processes need the same zookeeper.secret. Start them as one user, or give each a"
+                                + " copy in the directory rondo.secrets.");
             }
             client.blockUntilConnected(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {

@@ -1,7 +1,6 @@
 package io.rondo.coordination.zookeeper;
 
 import io.rondo.base.config.Settings;
-import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.security.Bundle;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
-import org.slf4j.LoggerFactory;
 
 /** {@code bin/zookeeper}: runs a ZooKeeper server, alone on loopback or as one of an ensemble. */
 public final class ZooKeeperCommand extends DaemonCommand {
@@ -45,8 +43,9 @@ public final class ZooKeeperCommand extends DaemonCommand {
 
     @Override
     protected String serve(CommandLine line, Settings settings, Closer parts) {
-        byte[] secret = secret(settings);
-        Optional<Bundle> tls = secrets(settings).zooKeeperBundle();
+        Secrets secrets = Secrets.ofDaemon(settings);
+        byte[] secret = secrets.zooKeeper();
+        Optional<Bundle> tls = secrets.zooKeeperBundle();
         if (!line.hasOption("ensemble")) {
             if (tls.isPresent()) {
                 throw new UsageException(
@@ -76,21 +75,5 @@ public final class ZooKeeperCommand extends DaemonCommand {
         EnsembleServer server = parts.add(EnsembleServer.start(directory(line, "data"), place, secret, tls, sync));
         monitor(server.monitored());
         return tls.isPresent() ? new Address(host(), clients.port()).toString() : server.connectString();
-    }
-
-    /**
-     * The secret that masters, storage nodes and other ZooKeeper servers must present; empty if there are no secrets.
-     */
-    private static byte[] secret(Settings settings) {
-        Secrets secrets = secrets(settings);
-        if (!secrets.isEmpty() && secrets.zooKeeper().length == 0) {
-            throw RondoException.user(
-                    "bad-secrets", "A ZooKeeper server needs the secret of the role zookeeper, which is not there.");
-        }
-        if (secrets.isEmpty()) {
-            LoggerFactory.getLogger(ZooKeeperCommand.class)
-                    .warn("There is no rondo.secrets: this ZooKeeper serves every user of this machine.");
-        }
-        return secrets.zooKeeper();
     }
 }

@@ -273,7 +273,7 @@ class HadoopMainTest {
     @Test
     void aClusterGetsTheJarButNoSecretAndItsStoreHasThePathsWithoutAScheme() throws Exception {
         try (MiniCluster cluster =
-                MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.none()))) {
+                MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.ofUser()))) {
             String master = cluster.master().orElseThrow().toString();
             Ended ended = driver(
                     List.of("--cluster", master, "-D", "fs.s3a.secret.key=x", "-D", "copy=true"), input(), "/out");

@@ -38,7 +38,7 @@ class StreamCommandTest {
         Path input = Files.writeString(directory.resolve("in"), "word\n");
         Path printed = directory.resolve("printed");
         try (MiniCluster cluster =
-                MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.none()))) {
+                MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.ofUser()))) {
             Process process = new ProcessBuilder(ChildJvm.command(
                             "-cp",
                             installation() + File.pathSeparator + CLASS_PATH,

@@ -170,7 +170,7 @@ final class SecureCluster implements AutoCloseable {
                 workerHome().resolve("scratch").toString(),
                 "-Drondo.slots=4",
                 "-Drondo.drain-timeout=0s",
-                "-Drondo.task-users=" + (isolating ? users : ""));
+                "-Drondo.task-users=" + (isolating ? users : "none"));
         Conditions.until("the worker registers", () -> !jobs("admin").workers().isEmpty());
     }
 

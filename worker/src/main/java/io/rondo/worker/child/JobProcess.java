@@ -85,10 +85,8 @@ final class JobProcess {
         Path scratch = Path.of(begin.scratch());
         this.directory = scratch.resolve(begin.job());
         List<Address> cluster = begin.cluster().stream().map(Address::parse).toList();
-        this.secrets = begin.certificate()
-                .map(Secrets::of)
-                .orElseGet(
-                        () -> begin.token().isEmpty() ? Secrets.none() : Secrets.forTask(begin.job(), begin.token()));
+        this.secrets =
+                begin.certificate().map(Secrets::of).orElseGet(() -> Secrets.forTask(begin.job(), begin.token()));
         RpcNetwork rpc = new GrpcNetwork(PeerRole.TASK, secrets);
         connections.add(rpc);
         TcpBulkNetwork bulk = new TcpBulkNetwork(PeerRole.TASK, secrets);

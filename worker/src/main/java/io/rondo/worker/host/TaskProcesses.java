@@ -34,7 +34,7 @@ public record TaskProcesses(
     /** How a worker starts processes for users' code. */
     public static TaskProcesses of(Settings settings, List<Address> cluster, Secrets secrets) {
         boolean certified = secrets.certificates(PeerRole.WORKER).isPresent();
-        String users = settings.text(SettingKey.TASK_USERS);
+        Optional<TaskUsers> users = TaskUsers.of(settings.text(SettingKey.TASK_USERS), certified);
         return new TaskProcesses(
                 HeapSizes.of(settings),
                 cluster,
@@ -44,8 +44,8 @@ public record TaskProcesses(
                         settings.bytes(SettingKey.CHUNK_SIZE),
                         STORE_TIMEOUT),
                 secrets,
-                TaskUsers.of(users, certified),
-                BucketFile.of(settings.text(SettingKey.BUCKETS), certified || !users.isEmpty()),
+                users,
+                BucketFile.of(settings.text(SettingKey.BUCKETS), certified || users.isPresent()),
                 Optional.empty());
     }
 

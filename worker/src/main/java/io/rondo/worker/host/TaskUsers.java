@@ -1,5 +1,6 @@
 package io.rondo.worker.host;
 
+import io.rondo.base.config.SettingKey;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.integration.Integrations;
@@ -15,15 +16,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Gives each {@link Workspace} of a worker a system user of its own, from the range {@code rondo.task-users}. Thread-safe. */
 public final class TaskUsers {
-    private static final Logger LOG = LoggerFactory.getLogger(TaskUsers.class);
-    private static final String CONSEQUENCE =
-            "Jobs run as the worker's own user, and can read its certificates and each other's files. See"
-                    + " docs/operate/security.md.";
+    private static final String OPT_OUT = "To run jobs as the worker's own user, who can read its keys and the files of"
+            + " all jobs, set rondo.task-users=none. See docs/operate/security.md";
 
     private final int first;
     /** No job gets this user; it kills the processes of the others. */
@@ -41,17 +38,19 @@ public final class TaskUsers {
     }
 
     /**
-     * Returns empty, with a warning, if this process may not change users. Throws USER {@code bad-task-users} if the
-     * range contains an account, whose processes the worker would kill.
+     * Returns empty if jobs are to run as the worker's user. Throws USER {@code bad-task-users} if this process may not
+     * change users, or if the range contains an account, whose processes the worker would kill.
      *
-     * @param range FIRST-LAST, or empty
-     * @param expected whether to warn of an empty range too
+     * @param range the value of {@code rondo.task-users}
+     * @param certified whether the worker has a certificate, which jobs must not read by default
      */
-    public static Optional<TaskUsers> of(String range, boolean expected) {
-        if (range.isEmpty()) {
-            if (expected) {
-                LOG.warn("rondo.task-users is not set. {}", CONSEQUENCE);
-            }
+    public static Optional<TaskUsers> of(String range, boolean certified) {
+        if (range.isEmpty() && certified) {
+            throw RondoException.user(
+                    "bad-task-users",
+                    "A worker with a certificate needs rondo.task-users, a range of unused user ids such as"
+                            + " 870000-870999. " + OPT_OUT + ".");
+        } else if (range.isEmpty() || range.equals(SettingKey.NO_TASK_USERS)) {
             return Optional.empty();
         }
         String[] ends = range.split("-");
@@ -59,11 +58,10 @@ public final class TaskUsers {
         try {
             new TaskUser(users.first, users.last).requireAccess(List.of());
         } catch (IOException e) {
-            LOG.warn(
-                    "This worker cannot change users, for which it needs setpriv, CAP_SETUID and CAP_SETGID: {}. {}",
-                    e.getMessage(),
-                    CONSEQUENCE);
-            return Optional.empty();
+            throw unusable(
+                    "this worker cannot change users, for which it needs setpriv, CAP_SETUID and CAP_SETGID: "
+                            + e.getMessage() + ". " + OPT_OUT,
+                    e);
         }
         users.requireUnused();
         return Optional.of(users);

@@ -104,7 +104,7 @@ class ProcessPoolTest {
     }
 
     private ChildProcess use(String job, long heapBytes) throws Exception {
-        TaskProcesses how = TaskProcesses.of(Settings.of(Map.of()), List.of(), Secrets.none());
+        TaskProcesses how = TaskProcesses.of(Settings.of(Map.of()), List.of(), Secrets.ofUser());
         ProcessPool.Member member = pool.acquire(new ProcessPool.Request(
                 new RunningAttempt(new AttemptId(job, 0, 0, 0), report -> {}),
                 Optional.of(new Workspace.Kind(JOB.user(), "", JVM, List.of())),

@@ -227,7 +227,7 @@ class FetcherTest {
 
     @Test
     void segmentsAreCompressedOnARealNetwork() throws Exception {
-        try (TcpBulkNetwork tcp = new TcpBulkNetwork(PeerRole.WORKER, Secrets.none())) {
+        try (TcpBulkNetwork tcp = new TcpBulkNetwork(PeerRole.WORKER, Secrets.ofUser())) {
             Holder holder = new Holder("a", 0, 0);
             try (BulkServer server = tcp.serve(new Address("127.0.0.1", 0), holder.outputs)) {
                 locate(new MapLocation(holder.map, "a", "host", server.address().toString()));
@@ -269,7 +269,7 @@ class FetcherTest {
     @Test
     void aWorkerThatNeverAnswersIsLeftWhenItsOutputMoves() throws Exception {
         Holder again = new Holder("b", 0, 1);
-        try (TcpBulkNetwork tcp = new TcpBulkNetwork(PeerRole.WORKER, Secrets.none());
+        try (TcpBulkNetwork tcp = new TcpBulkNetwork(PeerRole.WORKER, Secrets.ofUser());
                 ServerSocket frozen = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
                 BulkServer sound = tcp.serve(new Address("127.0.0.1", 0), again.outputs);
                 Fetcher fetcher = fetcher(tcp, new MapOutputService(), MUCH, false)) {

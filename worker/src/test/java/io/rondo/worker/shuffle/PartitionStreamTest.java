@@ -83,7 +83,7 @@ class PartitionStreamTest {
             return time.addAndGet(nanosPerLook);
         }
     }));
-    private final BulkNetwork network = closer.add(new TcpBulkNetwork(PeerRole.WORKER, Secrets.none()));
+    private final BulkNetwork network = closer.add(new TcpBulkNetwork(PeerRole.WORKER, Secrets.ofUser()));
     private JobMasterClient master;
 
     private interface Disturbance {

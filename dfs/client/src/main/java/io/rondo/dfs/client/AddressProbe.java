@@ -27,7 +27,6 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -69,9 +68,7 @@ public final class AddressProbe {
 
     /** With the credentials that the settings name. */
     static AddressProbe of(PeerRole role, Settings settings, RpcNetwork rpc) {
-        Secrets secrets = settings.has(SettingKey.SECRETS)
-                ? Secrets.load(Path.of(settings.text(SettingKey.SECRETS)))
-                : Secrets.none();
+        Secrets secrets = Secrets.ofDaemon(settings);
         return new AddressProbe(role, secrets, rpc, settings);
     }
 

@@ -38,6 +38,7 @@ public final class RemoteStore implements AutoCloseable {
     /** Present if no secrets are configured, and a minicluster of this user has left some for an address. */
     private final Optional<Path> leftByMinicluster;
 
+    private final boolean secretsAreNamed;
     private final Secrets secrets;
     private final RpcNetwork rpc;
     private final BulkNetwork bulk;
@@ -46,16 +47,17 @@ public final class RemoteStore implements AutoCloseable {
 
     private RemoteStore(PeerRole role, String cluster, Settings settings, UserIdentity user) {
         addresses = addresses(cluster);
+        secretsAreNamed = settings.has(SettingKey.SECRETS);
         leftByMinicluster = addresses.stream()
                 .flatMap(address -> address.host().equalsIgnoreCase("localhost")
                         ? Stream.of(address, new Address("127.0.0.1", address.port()))
                         : Stream.of(address))
                 .map(RemoteStore::secretsDirectory)
-                .filter(directory -> !settings.has(SettingKey.SECRETS) && Files.isDirectory(directory))
+                .filter(directory -> !secretsAreNamed && Files.isDirectory(directory))
                 .findFirst();
-        secrets = settings.has(SettingKey.SECRETS)
-                ? Secrets.load(Path.of(settings.text(SettingKey.SECRETS)))
-                : leftByMinicluster.map(Secrets::load).orElseGet(Secrets::none);
+        secrets = Secrets.named(settings)
+                .or(() -> leftByMinicluster.map(Secrets::load))
+                .orElseGet(() -> ofUser(role));
         rpc = parts.add(new GrpcNetwork(role, secrets));
         bulk = parts.add(new TcpBulkNetwork(role, secrets));
         storeSettings = new StoreSettings(
@@ -65,6 +67,16 @@ public final class RemoteStore implements AutoCloseable {
                 TIMEOUT);
         store = storeOf(user);
         secrets.certificates(role).ifPresent(own -> parts.add(new RevocationExchange(own, rpc, () -> addresses)));
+    }
+
+    /** A worker may start before the other daemons, and so makes the user's secrets. They stay on this machine. */
+    private Secrets ofUser(PeerRole role) {
+        if (!addresses.stream().allMatch(address -> Address.isLoopback(address.host()))) {
+            return Secrets.none();
+        }
+        return role == PeerRole.WORKER || Files.isDirectory(Secrets.userDirectory())
+                ? Secrets.ofUser()
+                : Secrets.none();
     }
 
     /** Another client of the store on the same connections, which is closed with them. */
@@ -132,15 +144,6 @@ public final class RemoteStore implements AutoCloseable {
     }
 
     private RondoException explained(RondoException failure) {
-        if (failure.is(ErrorCode.NOT_AUTHENTICATED) && secrets.isEmpty()) {
-            return new RondoException(
-                    failure.kind(),
-                    failure.code(),
-                    "The cluster at " + addresses + " requires a secret, and this client has none. Copy client.secret"
-                            + " from the cluster's secrets, and set " + SettingKey.SECRETS.key()
-                            + " to the directory that holds it.",
-                    failure);
-        }
         if (leftByMinicluster.isPresent()
                 && (failure.is(ErrorCode.NOT_AUTHENTICATED) || failure.is(ErrorCode.HANDSHAKE_FAILED))) {
             return new RondoException(
@@ -148,6 +151,15 @@ public final class RemoteStore implements AutoCloseable {
                     ErrorCode.NOT_AUTHENTICATED,
                     failure.getMessage() + " This client used what a minicluster left in " + leftByMinicluster.get()
                             + ". If that minicluster is gone, remove the directory.",
+                    failure);
+        }
+        if (failure.is(ErrorCode.NOT_AUTHENTICATED) && !secretsAreNamed) {
+            return new RondoException(
+                    failure.kind(),
+                    failure.code(),
+                    "The cluster at " + addresses + " requires a secret that this client lacks. Run the command as the"
+                            + " user who started the cluster. Or get a copy of client.secret from that user, and set "
+                            + SettingKey.SECRETS.key() + " to the directory that holds it.",
                     failure);
         }
         if (failure.is(ErrorCode.HANDSHAKE_FAILED)) {

@@ -30,7 +30,7 @@ class RemoteStoreTest {
         RpcServices services = new RpcServices().on(ClusterProtocol.DESCRIBE, (request, caller) -> {
             throw RondoException.user(ErrorCode.WRONG_VERSION, "Use the same version on both sides.");
         });
-        try (RpcNetwork network = new GrpcNetwork(PeerRole.STORAGE, Secrets.none());
+        try (RpcNetwork network = new GrpcNetwork(PeerRole.STORAGE, Secrets.ofUser());
                 RpcServer server = network.serve(new Address("127.0.0.1", 0), services)) {
             RemoteStore store =
                     RemoteStore.open(PeerRole.CLIENT, server.address().toString(), Settings.of(Map.of()));
@@ -52,8 +52,7 @@ class RemoteStoreTest {
                     RemoteStore.open(PeerRole.CLIENT, server.address().toString(), Settings.of(Map.of()));
             RondoException refused = assertThrows(RondoException.class, store::mustAnswer);
             assertEquals("not-authenticated", refused.code());
-            assertTrue(
-                    refused.getMessage().contains("requires a secret, and this client has none"), refused.getMessage());
+            assertTrue(refused.getMessage().contains("requires a secret that this client lacks"), refused.getMessage());
         }
     }
 

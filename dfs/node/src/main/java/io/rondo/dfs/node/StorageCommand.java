@@ -49,7 +49,7 @@ public final class StorageCommand extends DaemonCommand {
                 bind(line, settings),
                 host(),
                 settings.number(SettingKey.REPLICATION));
-        Secrets secrets = secrets(settings);
+        Secrets secrets = Secrets.ofDaemon(settings);
         if (!secrets.hasBundle()) { // before the wait for ZooKeeper
             Secrets.requireLoopback(settings.text(SettingKey.BIND));
         }

@@ -73,7 +73,7 @@ class ChunkReadsTest {
     void start() {
         new Random(3).nextBytes(content);
         store = ChunkStore.open(directory, 0, true);
-        network = new TcpBulkNetwork(PeerRole.STORAGE, Secrets.none());
+        network = new TcpBulkNetwork(PeerRole.STORAGE, Secrets.ofUser());
         server = network.serve(
                 new Address("127.0.0.1", 0), recording(new ChunkService(store, (chunk, version) -> {}, chunk -> {})));
         node = new NodeInfo("n1", "127.0.0.1:1", server.address().toString(), "127.0.0.1", "r", 1);

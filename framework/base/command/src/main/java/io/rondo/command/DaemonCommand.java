@@ -89,7 +89,8 @@ public abstract class DaemonCommand extends Command {
         closer.add(ProcessLog.openForDaemon(daemon, settings.text(SettingKey.LOG_LEVEL), logs));
         String address;
         try {
-            Optional<Certificates> certificates = kind.certificates(() -> secrets(settings));
+            Optional<Certificates> certificates =
+                    kind.certificates(() -> Secrets.named(settings).orElseGet(Secrets::none));
             host = AnnouncedHost.of(settings, certificates);
             monitoring.start(line, settings.text(SettingKey.BIND), host, certificates, closer);
             address = serve(line, settings, closer);
@@ -132,12 +133,6 @@ public abstract class DaemonCommand extends Command {
     /** The name or address by which other hosts reach this daemon; for {@link #serve}. */
     protected final String host() {
         return host;
-    }
-
-    public static Secrets secrets(Settings settings) {
-        return settings.has(SettingKey.SECRETS)
-                ? Secrets.load(Path.of(settings.text(SettingKey.SECRETS)))
-                : Secrets.none();
     }
 
     /** The directories of an option, separated by commas. */

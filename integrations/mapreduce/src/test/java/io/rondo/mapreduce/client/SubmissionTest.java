@@ -50,7 +50,7 @@ class SubmissionTest {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.none()));
+        cluster = MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.ofUser()));
         Conditions.until(
                 "the worker registers",
                 () -> !cluster.protocols().jobs().workers().isEmpty());

@@ -41,7 +41,7 @@ public final class JobMasterCommand extends DaemonCommand {
         String id =
                 String.format(Locale.ROOT, "m%08x", ThreadLocalRandom.current().nextInt());
         JobMasterSettings ofMaster = JobMasterSettings.of(settings, id, bind(line, settings), host());
-        Secrets secrets = secrets(settings);
+        Secrets secrets = Secrets.ofDaemon(settings);
         if (!secrets.hasBundle()) { // before the wait for ZooKeeper
             Secrets.requireLoopback(settings.text(SettingKey.BIND));
         }

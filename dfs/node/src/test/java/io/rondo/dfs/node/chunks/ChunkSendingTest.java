@@ -81,7 +81,7 @@ class ChunkSendingTest {
         AtomicInteger readsLeft = new AtomicInteger(20);
         BulkHandler sending = sending(() ->
                 faults.fail(call -> call.kind() == Kind.READ && readsLeft.getAndDecrement() <= 0, DiskFaults.BROKEN));
-        try (BulkNetwork network = new TcpBulkNetwork(PeerRole.STORAGE, Secrets.none());
+        try (BulkNetwork network = new TcpBulkNetwork(PeerRole.STORAGE, Secrets.ofUser());
                 BulkServer node = network.serve(new Address("127.0.0.1", 0), sending);
                 InputStream received = network.client(node.address()).read(new byte[0])) {
             assertThrows(IOException.class, received::readAllBytes);
@@ -97,7 +97,7 @@ class ChunkSendingTest {
     @Test
     void aChunkWhoseReaderGoesAwayStays() throws IOException {
         put(FAILING);
-        try (BulkNetwork network = new TcpBulkNetwork(PeerRole.STORAGE, Secrets.none());
+        try (BulkNetwork network = new TcpBulkNetwork(PeerRole.STORAGE, Secrets.ofUser());
                 BulkServer node = network.serve(new Address("127.0.0.1", 0), sending(() -> {}))) {
             network.client(node.address()).read(new byte[0]).close();
             failed.join();

@@ -14,8 +14,8 @@ public enum SettingKey {
             "rondo.secrets",
             "",
             SettingRule.TEXT,
-            "The directory with this process's bundle from bin/secrets; required to listen on other "
-                    + "addresses than loopback."),
+            "The directory with this process's bundle from bin/secrets, which other addresses than loopback"
+                    + " require; or with its secrets for loopback, in place of ~/.rondo/loopback-secrets."),
     GROUPS(
             "rondo.groups",
             "",
@@ -32,7 +32,7 @@ public enum SettingKey {
             "",
             SettingRule.USER_IDS,
             "A range of unused system user ids, such as 70000-70999. A worker runs each job under its own"
-                    + " id from the range; if empty, jobs run as the worker's user."),
+                    + " id from the range. With none, jobs run as the worker's user; a worker without a certificate does so by default."),
     BUCKETS(
             "rondo.buckets",
             "",
@@ -320,6 +320,9 @@ public enum SettingKey {
             SettingRule.oneOf("warn", "fail", "load"),
             "What a run does whose id has committed with other input files, or whose target has lost the rows since:"
                     + " warn and load nothing, fail, or load.");
+
+    /** The value of {@link #TASK_USERS} that lets jobs run as the worker's user. */
+    public static final String NO_TASK_USERS = "none";
 
     private final String key;
     private final String defaultValue;

@@ -34,9 +34,10 @@ record SettingRule(Type type, String expected, Predicate<String> fits) {
             value -> value.matches("\\d{0,18}|(100(\\.0+)?|\\d{1,2}(\\.\\d+)?)%"));
 
     static final SettingRule USER_IDS =
-            new SettingRule("a range of user ids from 1000 on, such as 70000-70999", value -> {
+            new SettingRule("a range of user ids from 1000 on, such as 70000-70999, or none", value -> {
                 String[] ends = value.split("-");
                 return value.isEmpty()
+                        || value.equals(SettingKey.NO_TASK_USERS)
                         || value.matches("[1-9]\\d{3,8}-[1-9]\\d{3,8}")
                                 && Integer.parseInt(ends[0]) < Integer.parseInt(ends[1]);
             });

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What Rondo knows to lose or change rows, although a user can mean it. Such a finding fails the job unless the user accepts its code,
+ * What Rondo knows to lose, change or expose data, although a user can mean it. Such a finding fails the job unless the user accepts its code,
  * with {@code --accept} or {@code rondo.accept}. Scripts name the codes, so a constant must not be renamed.
  */
 public enum Finding {
@@ -69,6 +69,8 @@ public enum Finding {
     STALE_PARTITION,
     /** An input directory holds a job's output beside its own files. */
     INPUT_HOLDS_OUTPUT,
+    /** A password would lie in a cluster's journal, or show on a task's command line. */
+    PASSWORD_EXPOSED,
     ;
 
     /** The code of the error, and the word for {@code --accept}, such as {@code input-all-bad}. */

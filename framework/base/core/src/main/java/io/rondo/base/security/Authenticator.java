@@ -20,13 +20,12 @@ import javax.crypto.spec.SecretKeySpec;
  * HMAC-SHA-256 covers purpose, role, time, sender and number, and uses the role's secret. The sender is a random id
  * of the caller's authenticator, which numbers its passes. A pass is valid once, and for five minutes. A pass that
  * cannot be checked is refused.
- *
- * <p>Without secrets nothing can be checked. Then callers are believed.
  */
 public final class Authenticator {
     private static final long WINDOW_MILLIS = 5 * 60_000;
     private static final int MAX_SENDERS = 20_000;
     private static final int PARTS = 5;
+    private static final String UNSIGNED = ".0.0.0.0";
 
     /** Cached, as finding the algorithm takes longer than using it. */
     private static final ThreadLocal<Mac> MAC = ThreadLocal.withInitial(() -> {
@@ -52,7 +51,7 @@ public final class Authenticator {
     /** Creates a pass for one call. It is valid only for this {@code purpose}, such as the method's name. */
     public String pass(String purpose) {
         if (secrets.isEmpty()) {
-            return ownRole + ".0.0.0.0";
+            return ownRole + UNSIGNED;
         }
         byte[] secret = secrets.of(ownRole);
         if (secret == null) {
@@ -60,6 +59,11 @@ public final class Authenticator {
         }
         String head = ownRole + "." + System.currentTimeMillis() + "." + sender + "." + numbers.getAndIncrement();
         return head + "." + hex(secret, purpose, head);
+    }
+
+    /** Whether a pass comes from a caller without any secret. */
+    public static boolean isUnsigned(String pass) {
+        return pass != null && pass.endsWith(UNSIGNED);
     }
 
     /** The role that a pass proves, and the job if the role is task. */
@@ -76,9 +80,6 @@ public final class Authenticator {
         String[] parts = pass == null ? new String[0] : pass.split("\\.");
         if (parts.length != PARTS) {
             throw refused("it sent no pass");
-        }
-        if (secrets.isEmpty()) {
-            return Proof.of(parts[0]);
         }
         byte[] secret = secrets.of(parts[0]);
         String head = parts[0] + "." + parts[1] + "." + parts[2] + "." + parts[3];

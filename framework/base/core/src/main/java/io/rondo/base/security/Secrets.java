@@ -1,13 +1,18 @@
 package io.rondo.base.security;
 
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
+import io.rondo.base.config.UserHome;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -28,6 +33,7 @@ public final class Secrets {
     private static final String ENDING = ".secret";
     private static final String CLIENT = "client";
     private static final String TASK = "task";
+    public static final List<String> ROLES = List.of(CLIENT, "worker", TASK, "storage", "master", "zookeeper");
     static final String TASK_PREFIX = "task:";
 
     private final Map<String, byte[]> byRole;
@@ -80,25 +86,52 @@ public final class Secrets {
         }
     }
 
-    /** No secrets, which is enough for loopback. */
+    /** For a caller that has none. Every daemon refuses it. */
     public static Secrets none() {
         return new Secrets(Map.of());
     }
 
-    /** Creates the secrets of these roles that the directory lacks. */
-    public static void generate(Path directory, List<String> roles) {
+    /** Those in {@code rondo.secrets}, if that is set. */
+    public static Optional<Secrets> named(Settings settings) {
+        return settings.has(SettingKey.SECRETS)
+                ? Optional.of(load(Path.of(settings.text(SettingKey.SECRETS))))
+                : Optional.empty();
+    }
+
+    /** Those in {@code rondo.secrets}, or else the user's own. */
+    public static Secrets ofDaemon(Settings settings) {
+        return named(settings).orElseGet(Secrets::ofUser);
+    }
+
+    /** The secrets that this user's daemons and commands share on loopback. The first call makes them. */
+    public static Secrets ofUser() {
+        generate(userDirectory(), ROLES);
+        return load(userDirectory());
+    }
+
+    public static Path userDirectory() {
+        return UserHome.directory().resolve("loopback-secrets");
+    }
+
+    /** Creates the secrets of these roles that the directory lacks. Processes that do so at once get the same ones. */
+    public static synchronized void generate(Path directory, List<String> roles) {
+        if (roles.stream().allMatch(role -> Files.exists(directory.resolve(role + ENDING)))) {
+            return;
+        }
         try {
-            Files.createDirectories(directory);
+            PrivateFiles.makeDirectories(directory);
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
-            SecureRandom random = new SecureRandom();
-            for (String role : roles) {
-                Path file = directory.resolve(role + ENDING);
-                if (!Files.exists(file)) {
-                    byte[] secret = new byte[LENGTH];
-                    random.nextBytes(secret);
-                    Files.createFile(
-                            file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-                    Files.writeString(file, HexFormat.of().formatHex(secret));
+            try (FileChannel lock =
+                    FileChannel.open(directory.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                lock.lock();
+                SecureRandom random = new SecureRandom();
+                for (String role : roles) {
+                    Path file = directory.resolve(role + ENDING);
+                    if (!Files.exists(file)) {
+                        byte[] secret = new byte[LENGTH];
+                        random.nextBytes(secret);
+                        PrivateFiles.write(file, HexFormat.of().formatHex(secret));
+                    }
                 }
             }
         } catch (IOException e) {
@@ -179,13 +212,10 @@ public final class Secrets {
     }
 
     /**
-     * Returns a hexadecimal token that proves that a process works for one job, and nothing else. It is empty if
-     * there are no secrets. Throws {@code bad-secrets} if only the secret of the role task is missing.
+     * Returns a hexadecimal token that proves that a process works for one job, and nothing else. Throws {@code
+     * bad-secrets} if the secret of the role task is missing.
      */
     public String jobToken(String job) {
-        if (isEmpty()) {
-            return "";
-        }
         if (!byRole.containsKey(TASK)) {
             throw RondoException.user(
                     "bad-secrets", "This process has no secret of the role task, so it cannot make tokens for jobs.");
@@ -195,13 +225,9 @@ public final class Secrets {
 
     /**
      * Returns a hexadecimal token that allows to read the store over HTTP, and nothing else. All holders of the
-     * client secret get the same token. It is empty if there are no secrets. Throws {@code bad-secrets} if only the
-     * client secret is missing.
+     * client secret get the same token. Throws {@code bad-secrets} if the client secret is missing.
      */
     public String readToken() {
-        if (isEmpty()) {
-            return "";
-        }
         if (!byRole.containsKey(CLIENT)) {
             throw RondoException.user(
                     "bad-secrets", "This process has no secret of the role client, so it cannot serve.");
@@ -228,11 +254,16 @@ public final class Secrets {
                 : role;
     }
 
-    /**
-     * Returns the secret that masters and storage nodes share for ZooKeeper. Empty if this process does not hold it.
-     */
+    /** Returns the secret that ZooKeeper, masters and storage nodes share. Throws {@code bad-secrets} without it. */
     public byte[] zooKeeper() {
-        return byRole.getOrDefault("zookeeper", new byte[0]);
+        byte[] secret = byRole.get("zookeeper");
+        if (secret == null) {
+            throw RondoException.user(
+                    "bad-secrets",
+                    "This process needs zookeeper.secret, which the directory rondo.secrets lacks. Copy it from the"
+                            + " secrets of the cluster's other masters, storage nodes or ZooKeeper servers.");
+        }
+        return secret;
     }
 
     /** The names of the roles, never the secrets. */

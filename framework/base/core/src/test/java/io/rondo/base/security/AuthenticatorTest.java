@@ -46,6 +46,14 @@ class AuthenticatorTest {
     }
 
     @Test
+    void aServerWithoutSecretsBelievesNobody() {
+        String unsigned = new Authenticator(Secrets.none(), "worker").pass("p");
+        isRefused("p", unsigned);
+        master = new Authenticator(Secrets.none(), "master");
+        isRefused("p", unsigned);
+    }
+
+    @Test
     void missingAndMalformedPassesAreRefused() {
         for (String pass :
                 new String[] {null, "", "worker", "worker.1.2.3.4", "....", "worker.x.y.z.w", "\u0000.1.2.3.4"}) {

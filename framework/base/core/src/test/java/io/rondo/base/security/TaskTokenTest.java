@@ -53,6 +53,6 @@ class TaskTokenTest {
         assertThrows(RondoException.class, () -> few.jobToken("j1-2"));
         String pass = new Authenticator(Secrets.forTask("j1-2", worker.jobToken("j1-2")), "task").pass("p");
         assertThrows(RondoException.class, () -> new Authenticator(few, "worker").check("p", pass));
-        assertEquals("", Secrets.none().jobToken("j1-2"));
+        assertThrows(RondoException.class, () -> Secrets.none().jobToken("j1-2"));
     }
 }

@@ -356,7 +356,7 @@ class TcpBulkNetworkTest extends BulkContract {
     void idleConnectionsDoNotGrowWithThePeers() throws Exception {
         BulkHandler silent = silent();
         try (Closer all = new Closer()) {
-            TcpBulkNetwork calling = all.add(new TcpBulkNetwork(PeerRole.WORKER, Secrets.none()));
+            TcpBulkNetwork calling = all.add(new TcpBulkNetwork(PeerRole.WORKER, Secrets.ofUser()));
             for (int i = 0; i <= TcpBulkNetwork.MAX_IDLE_PEERS; i++) {
                 readAll(
                         calling,
@@ -369,7 +369,7 @@ class TcpBulkNetworkTest extends BulkContract {
 
     @Test
     void aServerOfThisHostIsReachedWhereItListens() throws Exception {
-        try (TcpBulkNetwork calling = new TcpBulkNetwork(PeerRole.WORKER, Secrets.none());
+        try (TcpBulkNetwork calling = new TcpBulkNetwork(PeerRole.WORKER, Secrets.ofUser());
                 BulkServer own = calling.serve(new Address("127.0.0.1", 0), silent())) {
             Address announced = new Address("behind-nat.invalid", own.address().port());
             calling.addShortcut(announced, "0.0.0.0");

@@ -29,7 +29,7 @@ class TcpBulkServerTest {
     private TcpBulkServer server;
 
     private static TcpBulkNetwork network() {
-        return new TcpBulkNetwork(PeerRole.WORKER, Secrets.none());
+        return new TcpBulkNetwork(PeerRole.WORKER, Secrets.ofUser());
     }
 
     @BeforeEach
@@ -49,7 +49,7 @@ class TcpBulkServerTest {
                 ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
                 1,
                 "127.0.0.1",
-                new Authentication(PeerRole.WORKER, Secrets.none()),
+                new Authentication(PeerRole.WORKER, Secrets.ofUser()),
                 FeatureLevels.SUPPORTED,
                 echo);
     }

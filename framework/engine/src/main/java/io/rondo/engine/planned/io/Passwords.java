@@ -2,6 +2,8 @@ package io.rondo.engine.planned.io;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds what looks like a password in the arguments of jobs and the messages of other systems. */
@@ -35,7 +37,51 @@ public final class Passwords {
     private static final Pattern LOGIN_NAME = Pattern.compile("[\\w.-]*" + LOGIN);
     private static final Pattern LOGIN_VALUE = Pattern.compile("(" + LOGIN + "(?:=|\\s+))[^&;\\s]*");
 
+    /** A name and its value: as a word, as a parameter of a URL, or as a member of JSON. */
+    private static final Pattern ASSIGNED =
+            Pattern.compile("(?i)(?:^|[?&;,:{=]\\s*)\"?([\\w.-]{0,100}" + NAME + ")(?:=|\"\\s*:\\s*\")([^&;\"]*)");
+
+    /** What stands for a password that is kept elsewhere, or for none. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("|true|false|\\$\\{.*}");
+
+    /** Unlike a word, a number, a path or the name of a variable, a generated secret mixes small letters and digits. */
+    private static final Pattern GENERATED = Pattern.compile("(?=.*\\d)(?=.*[a-z])\\w[\\w.~+/%:-]{5,}=*");
+
+    private static final Pattern LOGIN_BEFORE_HOST =
+            Pattern.compile("://[^/:@?\\s]*:[^/?;\\s]+@|jdbc:oracle:\\w+:\\w+/[^/]+@");
+
     private Passwords() {}
+
+    /**
+     * Names the first secret among some words that is one beyond reasonable doubt. The other methods hide much more, since a
+     * mistake there stops no job.
+     */
+    public static Optional<String> firstIn(List<String> words) {
+        for (int i = 0; i < words.size(); i++) {
+            String word = words.get(i);
+            if (OPTION.matcher(word).matches()
+                    && i + 1 < words.size()
+                    && !words.get(i + 1).startsWith("--")) {
+                if (isSecret(word, words.get(++i))) {
+                    return Optional.of(word);
+                }
+            } else if (LOGIN_BEFORE_HOST.matcher(word).find()) {
+                return Optional.of("the password in a URL");
+            }
+            for (Matcher pair = ASSIGNED.matcher(word); pair.find(); ) {
+                if (isSecret(pair.group(1), pair.group(2))) {
+                    return Optional.of(pair.group(1));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isSecret(String name, String value) {
+        return LOGIN_NAME.matcher(name).matches()
+                ? !PLACEHOLDER.matcher(value).matches()
+                : GENERATED.matcher(value).matches();
+    }
 
     /**
      * A value without the passwords of logins, but with all else that it has.

@@ -1,8 +1,10 @@
 package io.rondo.engine.planned.io;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +42,50 @@ class PasswordsTest {
     void secretsOfArgumentsBecomeStars(String form) {
         assertEquals(
                 words(form.replace("%s", "***")), Passwords.hiddenInArguments(words(form.replace("%s", "hunter2"))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "jdbc:postgresql://db/shop?user=ann&password=sesame",
+                "jdbc:sqlserver://db;accessToken=eyJ0eXAi.x",
+                "jdbc:mysql://ann:sesame@db/shop",
+                "jdbc:oracle:thin:ann/sesame@db",
+                "--url=https://blob/file?sig=ab12cd34%3D",
+                "in|--db-password|sesame",
+                "--password=sesame",
+                "--token|ghp_a1b2c3",
+                "-Dapi.token=s3cr3t",
+                "-Djavax.net.ssl.keyStorePassword=sesame",
+                "{\"user\": \"ann\", \"password\": \"sesame\"}"
+            })
+    void certainSecretsAreFoundAndNotRepeated(String form) {
+        assertFalse(Passwords.firstIn(words(form)).orElseThrow().contains("sesame"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Failed password for root",
+                "grep|password|logs",
+                "password=",
+                "--token|the",
+                "min.token=100000",
+                "--secret|credential=CATALOG_SECRET",
+                "--secret|password=PASSWORD",
+                "--to-password-env|DATABASE_PASSWORD",
+                "--password-file|/run/pw1",
+                "--api-key|/etc/key1",
+                "--password|--verbose",
+                "hash.password=true",
+                "db.password=${env.P}",
+                "rondo.secrets=/home/ann/bundle1",
+                "abfs://data@account/x",
+                "jdbc:postgresql://db:5432/shop?user=ann@server",
+                "https://host:8080?mail=ann@example.org"
+            })
+    void otherWordsAreNoCertainSecrets(String form) {
+        assertEquals(Optional.empty(), Passwords.firstIn(words(form)));
     }
 
     @Test

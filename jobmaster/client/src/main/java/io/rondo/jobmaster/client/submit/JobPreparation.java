@@ -77,6 +77,7 @@ public final class JobPreparation {
     }
 
     private JobSubmission prepared(JobRequest request, SubmissionListener listener) {
+        ExposedPasswords.refuse(request.arguments(), request.settings(), !paths.local());
         PlannedJob job = new JobSubmitter(storages, paths, KeySampler::withRanges)
                 .prepare(request, output -> requireWritable(target(output, request.settings())), listener);
         List<String> options = new TaskRequests(job.settings()).javaOptions(false);

@@ -16,6 +16,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.netty.channel.EventLoopGroup;
+import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.net.Authentication;
@@ -28,6 +29,7 @@ import io.rondo.base.rpc.Caller;
 import io.rondo.base.rpc.RpcMethod;
 import io.rondo.base.rpc.RpcServer;
 import io.rondo.base.rpc.RpcServices;
+import io.rondo.base.security.Authenticator;
 import io.rondo.base.time.Clock;
 import io.rondo.base.wire.FeatureLevels;
 import io.rondo.base.wire.WireException;
@@ -52,6 +54,9 @@ final class GrpcServer implements RpcServer {
 
     private static final Context.Key<Caller> CALLER = Context.key("caller");
     private static final Context.Key<InetSocketAddress> REMOTE = Context.key("remote");
+
+    /** Callers of earlier levels have a secret only if they are given one, or if a minicluster has left it. */
+    private static final int FIRST_LEVEL_WITH_OWN_SECRET = 9;
 
     private final Authentication authentication;
     private final FeatureLevels supported;
@@ -200,6 +205,14 @@ final class GrpcServer implements RpcServer {
             try {
                 FeatureLevels levels = FeatureLevels.parse(headers.get(Marshalling.LEVELS));
                 supported.requireCommon(levels);
+                if (levels.newest() < FIRST_LEVEL_WITH_OWN_SECRET
+                        && call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION) == null
+                        && Authenticator.isUnsigned(headers.get(Marshalling.PASS))) {
+                    throw RondoException.user(
+                            ErrorCode.WRONG_VERSION,
+                            "The caller's version of Rondo does not find the secret that this daemon asks for. Upgrade"
+                                    + " the caller, or give it rondo.secrets: see docs/operate/upgrade.md.");
+                }
                 String purpose = call.getMethodDescriptor().getFullMethodName();
                 InetSocketAddress remote =
                         (InetSocketAddress) call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);

@@ -55,16 +55,18 @@ class NeighbouringVersionsTest {
     private RpcNetwork server;
     private RpcNetwork client;
     private RpcClient called;
+    private Address address;
 
     private static RpcNetwork network(FeatureLevels levels) {
-        return new GrpcNetwork(PeerRole.CLIENT, Secrets.none(), TIMEOUT, levels);
+        return new GrpcNetwork(PeerRole.CLIENT, Secrets.ofUser(), TIMEOUT, levels);
     }
 
     private void connect(FeatureLevels callers, FeatureLevels servers, RpcServices services) {
         server = network(servers);
         RpcServer listener = server.serve(new Address("127.0.0.1", 0), services);
         client = network(callers);
-        called = client.client(listener.address());
+        address = listener.address();
+        called = client.client(address);
     }
 
     /** Echoes requests. The reply to "wait" comes when the test completes {@link #waiting}. */
@@ -96,6 +98,15 @@ class NeighbouringVersionsTest {
         assertEquals(ErrorKind.USER, refused.kind());
         assertEquals("wrong-version", refused.code());
         return refused;
+    }
+
+    @Test
+    void aCallerOfAReleaseThatFindsNoSecretIsToldOfItsVersion() {
+        connect(FeatureLevels.PEERS, FeatureLevels.PEERS, answering(new Plain("no")));
+        client.close();
+        client = new GrpcNetwork(PeerRole.CLIENT, Secrets.none(), TIMEOUT, new FeatureLevels(1, 8));
+        called = client.client(address);
+        assertTrue(refusal(new Plain("hello")).getMessage().contains("does not find the secret"));
     }
 
     @Test
