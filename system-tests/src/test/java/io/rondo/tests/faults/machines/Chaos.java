@@ -1,5 +1,7 @@
 package io.rondo.tests.faults.machines;
 
+import java.util.stream.IntStream;
+import java.util.Collections;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +24,9 @@ final class Chaos {
     private final MachineRoom room;
     private final Random random;
     private final Map<String, Integer> faultCounts = new TreeMap<>();
+
+    /** The faults that are left until each has come once more. */
+    private final List<Integer> round = new ArrayList<>();
 
     Chaos(MachineRoom room, Random random) {
         this.room = room;
@@ -49,10 +54,15 @@ final class Chaos {
         return names.get(random.nextInt(names.size()));
     }
 
-    private String anyKillable() {
-        List<String> mortals = allDaemons();
-        mortals.removeAll(spared());
-        return any(mortals);
+    /** The victims of one kind of fault are of each kind of daemon in turn, so that a short run hits all kinds. */
+    private String victim(String fault, boolean mortal) {
+        List<List<String>> kinds =
+                List.of(MachineRoom.zooKeepers(), MachineRoom.masters(), MachineRoom.nodes(), MachineRoom.workers());
+        List<String> names = new ArrayList<>(kinds.get(faultCounts.getOrDefault(fault, 0) % kinds.size()));
+        if (mortal) {
+            names.removeAll(spared());
+        }
+        return log(fault, any(names));
     }
 
     private void rest(int most) {
@@ -61,36 +71,40 @@ final class Chaos {
 
     /** Injects a fault, ends it, and waits a while for the recovery. */
     void injectFault() throws IOException {
-        switch (random.nextInt(room.hasNetworks() ? 8 : 5)) {
+        if (round.isEmpty()) {
+            IntStream.range(0, room.hasNetworks() ? 9 : 6).forEach(round::add);
+            Collections.shuffle(round, random);
+        }
+        switch (round.removeLast()) {
             case 0, 1 -> {
-                String victim = log("kill -9", anyKillable());
+                String victim = victim("kill -9", true);
                 room.kill(victim);
                 rest(MAX_MILLIS);
                 room.start(victim);
             }
             case 2 -> {
-                String victim = log("stopped by SIGTERM and started again", anyKillable());
+                String victim = victim("stopped by SIGTERM and started again", true);
                 room.cluster().stop(victim);
                 room.start(victim);
             }
-            case 3 -> {
-                String victim = log("SIGSTOP and SIGCONT", any(allDaemons()));
+            case 3, 4 -> {
+                String victim = victim("SIGSTOP and SIGCONT", false);
                 room.stop(victim);
                 rest(MAX_MILLIS);
                 room.resume(victim);
             }
-            case 4 -> {
+            case 5 -> {
                 String victim = log("cut off from everybody", any(allDaemons()));
                 room.cutOff(victim);
                 rest(MAX_MILLIS);
             }
-            case 5 -> {
+            case 6 -> {
                 List<String> two = two();
                 log("one direction between two cut", two.toString());
                 room.deafen(two.subList(0, 1), two.subList(1, 2));
                 rest(MAX_MILLIS);
             }
-            case 6 -> {
+            case 7 -> {
                 List<String> some = some();
                 List<String> others = allDaemons();
                 others.removeAll(some);

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 
 /** Records the heap, file descriptors and threads of processes over time, from {@code /proc} and {@code jcmd}. */
 final class ProcessMetrics {
+    private static final double MAX_GROWTH = 1.3;
+
     private final Map<String, List<Sample>> samples = new TreeMap<>();
 
     private record Sample(long liveBytes, long descriptors, long threads) {}
@@ -46,32 +48,45 @@ final class ProcessMetrics {
         }
     }
 
-    /** Rows of a table: the mean of each process in the first and in the last third of the samples. */
+    /** Rows of a table: the mean of each process in the second and in the last quarter of the samples. */
     String rows() {
         StringBuilder text = new StringBuilder();
         samples.forEach((name, all) -> text.append(String.format(
                 Locale.ROOT,
                 "| %s | %.1f | %.1f | %.0f | %.0f | %.0f | %.0f |%n",
                 name,
-                first(all, Sample::liveBytes) / (1 << 20),
+                second(all, Sample::liveBytes) / (1 << 20),
                 last(all, Sample::liveBytes) / (1 << 20),
-                first(all, Sample::descriptors),
+                second(all, Sample::descriptors),
                 last(all, Sample::descriptors),
-                first(all, Sample::threads),
+                second(all, Sample::threads),
                 last(all, Sample::threads))));
         return text.toString();
     }
 
-    private static double first(List<Sample> all, ToLongFunction<Sample> what) {
-        return mean(all.subList(0, third(all)), what);
+    /** What has grown from the second quarter to the last by more than a change of leaders explains. */
+    List<String> grown() {
+        Map<String, ToLongFunction<Sample>> figures =
+                Map.of("heap", Sample::liveBytes, "descriptors", Sample::descriptors, "threads", Sample::threads);
+        List<String> grown = new ArrayList<>();
+        samples.forEach((name, all) -> figures.forEach((figure, what) -> {
+            if (last(all, what) > MAX_GROWTH * second(all, what)) {
+                grown.add(figure + " of " + name);
+            }
+        }));
+        return grown;
+    }
+
+    private static double second(List<Sample> all, ToLongFunction<Sample> what) {
+        return mean(all.subList(all.size() / 4, all.size() / 4 + quarter(all)), what);
     }
 
     private static double last(List<Sample> all, ToLongFunction<Sample> what) {
-        return mean(all.subList(all.size() - third(all), all.size()), what);
+        return mean(all.subList(all.size() - quarter(all), all.size()), what);
     }
 
-    private static int third(List<Sample> all) {
-        return Math.max(1, all.size() / 3);
+    private static int quarter(List<Sample> all) {
+        return Math.max(1, all.size() / 4);
     }
 
     private static double mean(List<Sample> some, ToLongFunction<Sample> what) {

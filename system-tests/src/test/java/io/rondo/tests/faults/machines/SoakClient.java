@@ -76,6 +76,7 @@ final class SoakClient implements Runnable {
         JobSubmission submission =
                 answered(() -> room.prepare(kind.program(), kind.reducers(), SPLIT_BYTES, arguments));
         try (OutputWatch watch = new OutputWatch(outputs, kind::fault, POLL_MILLIS)) {
+            long start = System.nanoTime();
             String job = answered(() -> room.jobs.submit(submission));
             ledger.submitted(kind.kind());
             if (random.nextInt(4) == 0
@@ -91,6 +92,7 @@ final class SoakClient implements Runnable {
                 ledger.lost(kind.kind() + " " + job + " did not end in " + LOST_AFTER_SECONDS + " s");
                 return;
             }
+            ledger.took(SoakLedger.SMALL_JOB, start);
             check(kind, job, end.get(), outputs, watch);
         }
     }
@@ -171,7 +173,7 @@ final class SoakClient implements Runnable {
     }
 
     /** Repeats a call until a leader answers. */
-    private static <T> T answered(Supplier<T> request) {
+    static <T> T answered(Supplier<T> request) {
         while (true) {
             try {
                 return request.get();

@@ -13,20 +13,23 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Several clients submit jobs of different kinds and sizes for {@code -Drondo.soak.minutes=N}, while daemons are
- * killed, stopped, restarted and cut off at random, by {@code -Drondo.seed=N}. No job may be lost or committed twice,
- * and each must end as expected. The growth of the daemons' heaps, file descriptors and threads is written to the page.
+ * Several clients submit small jobs and large sorts, and write files, for {@code -Drondo.soak.minutes=N}, while daemons
+ * are killed, stopped, restarted and cut off at random, by {@code -Drondo.seed=N}. No job may be lost or committed twice,
+ * and each must end as expected. Each acknowledged file must be whole. The daemons' heaps, file descriptors and threads
+ * must stay level; they and the latencies are written to the page.
  */
 @Tag("faults")
 class SoakTest {
-    private static final int MINUTES = Integer.getInteger("rondo.soak.minutes", 30);
+    private static final int MINUTES = Integer.getInteger("rondo.soak.minutes", 20);
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     private static final int CLIENTS = 3;
+    private static final int WRITERS = 2;
     private static final long SAMPLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     @TempDir
@@ -34,6 +37,9 @@ class SoakTest {
 
     private final SoakLedger ledger = new SoakLedger();
     private final ProcessMetrics metrics = new ProcessMetrics();
+
+    /** As of {@link System#nanoTime}. It is set before the clients' threads start. */
+    private long end;
 
     @Test
     void noJobIsLostAndNoneIsCommittedTwice() throws Exception {
@@ -49,33 +55,41 @@ class SoakTest {
                 "rondo.keep-jobs", "40"));
         try (MachineRoom room = MachineRoom.open(directory.resolve("cluster"), settings)) {
             SoakJob.putInputs(directory.resolve("inputs"), room.remote.store());
-            long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(MINUTES);
+            BooleanSupplier over = () -> System.nanoTime() > end;
+            var sorts = new SoakSorts(room, ledger, over);
+            end = System.nanoTime() + TimeUnit.MINUTES.toNanos(MINUTES);
             List<SoakClient> clients = new ArrayList<>();
             List<Thread> threads = new ArrayList<>();
             for (int i = 0; i < CLIENTS; i++) {
                 SoakClient client = new SoakClient(
-                        room,
-                        directory.resolve("files"),
-                        kinds,
-                        ledger,
-                        new Random(SEED + i),
-                        "client" + i,
-                        () -> System.nanoTime() > end);
+                        room, directory.resolve("files"), kinds, ledger, new Random(SEED + i), "client" + i, over);
                 clients.add(client);
                 threads.add(new Thread(client, "client-" + i));
             }
+            List<SoakFiles> writers = new ArrayList<>();
+            for (int i = 0; i < WRITERS; i++) {
+                writers.add(new SoakFiles(room.remote.store(), "/files/" + i, ledger, new Random(SEED - i), over));
+                threads.add(new Thread(writers.get(i), "writer-" + i));
+            }
+            threads.add(new Thread(sorts, "sorts"));
             threads.forEach(Thread::start);
             Chaos chaos = new Chaos(room, new Random(SEED));
-            injectFault(room, chaos, end);
+            injectFault(room, chaos);
             for (Thread thread : threads) {
                 thread.join();
             }
             for (SoakClient client : clients) {
                 client.checkPublishedOutputs();
             }
+            writers.forEach(SoakFiles::checkAll);
             FaultsPage.publish(
                     "soak",
-                    String.format(Locale.ROOT, "%d minutes, %,d jobs", MINUTES, ledger.submitted()),
+                    String.format(
+                            Locale.ROOT,
+                            "%d minutes, %,d jobs, %,d files",
+                            MINUTES,
+                            ledger.submitted(),
+                            ledger.count(SoakLedger.FILE)),
                     String.format(
                             Locale.ROOT,
                             "%d lost, %d committed twice, %d otherwise wrong",
@@ -85,10 +99,11 @@ class SoakTest {
                     report(room, chaos));
         }
         assertEquals(List.of(), ledger.wrong());
-        assertTrue(ledger.looks() > 0);
+        assertTrue(ledger.looks() > 0 && ledger.count(SoakLedger.FILE) > 0 && ledger.count(SoakLedger.LARGE_SORT) > 0);
+        assertEquals(List.of(), metrics.grown());
     }
 
-    private void injectFault(MachineRoom room, Chaos chaos, long end) throws IOException {
+    private void injectFault(MachineRoom room, Chaos chaos) throws IOException {
         long sampled = System.nanoTime() - SAMPLE_NANOS;
         while (System.nanoTime() < end) {
             if (System.nanoTime() - sampled >= SAMPLE_NANOS) {
@@ -112,7 +127,8 @@ class SoakTest {
 
                 %d masters, %d storage nodes, %d workers and %d ZooKeeper servers run as processes, %s,
                 with a session timeout of 4 s. %d clients submit jobs back to back and send some submissions twice. Outputs are
-                compared with those of a single-threaded run, continuously (%,d checks) and again at the end.
+                compared with those of a single-threaded run, continuously (%,d checks) and again at the end. Another client sorts
+                100 MB again and again. %d clients write, read, list and delete files of up to 600 kB; %,d writes were not acknowledged.
 
                 | Job | Submitted | Succeeded | Failed as intended | Killed as intended |
                 |---|---|---|---|---|
@@ -123,7 +139,9 @@ class SoakTest {
                 MachineRoom.ZOOKEEPERS,
                 room.hasNetworks() ? "each in its own network namespace" : "on one address",
                 CLIENTS,
-                ledger.looks()));
+                ledger.looks(),
+                WRITERS,
+                ledger.failedWrites()));
         int[] sums = new int[4];
         ledger.rows().forEach((kind, row) -> {
             int[] numbers = {row.submitted, row.succeeded, row.failedAsTold, row.killedAsTold};
@@ -141,12 +159,22 @@ class SoakTest {
                         .append(" |\n"));
         text.append("""
 
-                The daemons below were paused and partitioned like the others, but never killed. Figures are means over the first
-                and the last third of the run; the heap is in MiB after a collection. A master grows when it becomes the leader.
+                The daemons below were paused and partitioned like the others, but never killed. Figures are means over the second
+                and the last quarter of the run; the heap is in MiB after a collection. A master grows when it becomes the leader.
 
-                | Daemon | Heap, first | Heap, last | Descriptors, first | Descriptors, last | Threads, first | Threads, last |
+                | Daemon | Heap, second | Heap, last | Descriptors, second | Descriptors, last | Threads, second | Threads, last |
                 |---|---|---|---|---|---|---|
                 """).append(metrics.rows());
+        text.append("\n| Median latency in ms | Second quarter | Last quarter |\n|---|---|---|\n");
+        long quarter = TimeUnit.MINUTES.toNanos(MINUTES) / 4;
+        for (String work : List.of(SoakLedger.FILE, SoakLedger.SMALL_JOB, SoakLedger.LARGE_SORT)) {
+            text.append(String.format(
+                    Locale.ROOT,
+                    "| %s | %,d | %,d |%n",
+                    work,
+                    ledger.medianMillis(work, end - 3 * quarter, end - 2 * quarter),
+                    ledger.medianMillis(work, end - quarter, end)));
+        }
         return text.toString();
     }
 

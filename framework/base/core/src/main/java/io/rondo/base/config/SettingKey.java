@@ -1,5 +1,6 @@
 package io.rondo.base.config;
 
+import io.rondo.api.Internal;
 import io.rondo.base.error.Finding;
 import java.util.Arrays;
 
@@ -322,6 +323,7 @@ public enum SettingKey {
                     + " warn and load nothing, fail, or load.");
 
     /** The value of {@link #TASK_USERS} that lets jobs run as the worker's user. */
+    @Internal
     public static final String NO_TASK_USERS = "none";
 
     private final String key;
