@@ -20,7 +20,7 @@ public final class LineRuns extends LineReader<Long, ByteView> {
 
     @Override
     public Long key() {
-        return lines.offset();
+        return lines.textOffset();
     }
 
     @Override

@@ -44,6 +44,9 @@ final class LineScanner {
     /** Whether all bytes that were read so far are ASCII. One check of the buffer is faster than one for each line. */
     private boolean ascii = true;
 
+    /** The length of the byte order mark that was skipped; 0 without one. */
+    private int markBytes;
+
     private int lineStart;
     private int lineEnd;
     /** The length of the line's first field; negative if not computed yet. */
@@ -193,7 +196,8 @@ final class LineScanner {
         }
         int first = (buffer[lineStart] & 0xff) << 8 | buffer[lineStart + 1] & 0xff;
         if (first == 0xEFBB && lineEnd - lineStart > 2 && (buffer[lineStart + 2] & 0xff) == 0xBF) {
-            lineStart += 3;
+            markBytes = 3;
+            lineStart += markBytes;
         }
     }
 
@@ -296,7 +300,13 @@ final class LineScanner {
         return lineEnd - restStart();
     }
 
+    /** Where the line begins in the file. The first one begins at 0, also if it has a byte order mark. */
     long offset() {
+        return textOffset() == markBytes ? 0 : textOffset();
+    }
+
+    /** The position in the file of the byte at {@link #start}. */
+    long textOffset() {
         return bufferAt + lineStart;
     }
 

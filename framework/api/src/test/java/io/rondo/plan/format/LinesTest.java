@@ -69,6 +69,23 @@ class LinesTest {
         }
     }
 
+    @Test
+    void theFirstLineHasTheKeyZeroAlsoAfterAMark() throws Exception {
+        for (String charset : List.of("UTF-8", "UTF-16LE")) {
+            byte[] file = "\uFEFFa\nb".getBytes(charset);
+            var slice = new FileSlice("file:/a", "", 0, file.length, file.length, List.of());
+            for (InputFormat<Long, ?> format :
+                    List.<InputFormat<Long, ?>>of(new TextLines(), new ByteLines(), new TextRecords("\n"))) {
+                try (var reader = format.open(new Memory(file), slice)) {
+                    assertTrue(reader.next());
+                    assertEquals(0, reader.key(), charset);
+                    assertTrue(reader.next());
+                    assertTrue(charset.equals("UTF-8") ? reader.key() == 5 : reader.key() > 0, charset);
+                }
+            }
+        }
+    }
+
     private static List<String> all(InputFormat<?, String> format, byte[] file, int sliceLength) throws Exception {
         List<String> texts = new ArrayList<>();
         for (int start = 0; start < file.length; start += sliceLength) {
