@@ -14,10 +14,32 @@ import java.nio.file.attribute.BasicFileAttributes;
 public final class Disk {
     private Disk() {}
 
-    /** Makes a directory's entries durable. */
+    /**
+     * Makes a directory's entries durable. A file system that has no such call, as VirtualBox's shared folders, answers
+     * with EINVAL. That is ignored, as PostgreSQL does, since nothing more can be done there.
+     */
     public static void syncDirectory(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
+            try {
+                channel.force(true);
+            } catch (IOException e) {
+                if (!isInvalidArgument(e)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Java reports EINVAL only by its text, in the user's language. Linux gives that error for a sync of the null device. */
+    private static boolean isInvalidArgument(IOException failure) {
+        if ("Invalid argument".equals(failure.getMessage())) {
+            return true;
+        }
+        try (FileChannel device = FileChannel.open(Path.of("/dev/null"), StandardOpenOption.READ)) {
+            device.force(true);
+            return false;
+        } catch (IOException e) {
+            return e.getMessage() != null && e.getMessage().equals(failure.getMessage());
         }
     }
 
