@@ -3,6 +3,7 @@ package io.rondo.cli;
 import io.rondo.base.rpc.LeaderWait;
 import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.Terminal;
+import io.rondo.jobmaster.client.protocol.BlockedNotes;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
@@ -15,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Shows the progress of a job: bars for the current stages on a terminal, plain lines elsewhere, nothing with
- * {@code --quiet}.
+ * Shows the progress of a job: bars for the current stages on a terminal, plain lines elsewhere. With {@code --quiet} it
+ * tells only of a commit that is blocked.
  */
 final class ProgressDisplay {
     private static final int MAX_BAR = 24;
@@ -75,6 +76,9 @@ final class ProgressDisplay {
 
     void show(JobStatus status, long nanos) {
         if (quiet) {
+            if (BlockedNotes.isOne(status.note())) {
+                showNote(status, false);
+            }
             return;
         }
         String wait = ControlCharacters.escaped(notice.lasting(status.waiting(), nanos));
@@ -89,9 +93,13 @@ final class ProgressDisplay {
         } else {
             line(status, wait);
         }
+        showNote(status, terminal);
+    }
+
+    private void showNote(JobStatus status, boolean afterBars) {
         String note = status.note() == null ? "" : ControlCharacters.escapedLines(status.note());
         if (!note.isEmpty() && !note.equals(lastNote)) {
-            out.println((terminal ? "\n" : "") + note);
+            out.println((afterBars ? "\n" : "") + note);
         }
         lastNote = note;
     }

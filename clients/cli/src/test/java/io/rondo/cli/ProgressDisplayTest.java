@@ -26,6 +26,11 @@ class ProgressDisplayTest {
     }
 
     private static String shown(String stage, String note, JobWait.Reason reason, boolean terminal, int times) {
+        return shown(stage, note, reason, terminal, times, false);
+    }
+
+    private static String shown(
+            String stage, String note, JobWait.Reason reason, boolean terminal, int times, boolean quiet) {
         StageProgress maps = new StageProgress(1, 0, 0, 0);
         JobStatus status = new JobStatus(
                 "j1-1",
@@ -45,7 +50,7 @@ class ProgressDisplayTest {
                 new JobWait(reason, 1, "slots: user.ann uses 6 of 6"));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ProgressDisplay display =
-                new ProgressDisplay(new PrintStream(out, true, StandardCharsets.UTF_8), terminal ? 200 : 0, false);
+                new ProgressDisplay(new PrintStream(out, true, StandardCharsets.UTF_8), terminal ? 200 : 0, quiet);
         for (int second = 0; second < times; second++) {
             display.show(status, TimeUnit.SECONDS.toNanos(second));
         }
@@ -73,5 +78,15 @@ class ProgressDisplayTest {
             assertFalse(text.contains("\033[2J"), text);
             assertTrue(text.contains("a\\u001b[2J") && text.contains("b\\u001b[2J"), text);
         }
+    }
+
+    @Test
+    void aQuietCommandTellsOnceOfABlockedCommit() {
+        JobWait.Reason any = JobWait.Reason.values()[0];
+        for (String note :
+                List.of("Committed, but publication is blocked: no room", "Cleaning up is blocked: no room")) {
+            assertEquals(note + "\n", shown("map", note, any, true, 3, true));
+        }
+        assertEquals("", shown("map", "Another note", any, true, 3, true));
     }
 }

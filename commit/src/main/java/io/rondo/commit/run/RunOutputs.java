@@ -15,6 +15,7 @@ import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.Memo;
 import io.rondo.engine.planned.io.Participant;
 import io.rondo.engine.recorded.CounterNames;
+import io.rondo.jobmaster.client.protocol.BlockedNotes;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import java.io.IOException;
@@ -155,8 +156,7 @@ final class RunOutputs {
 
     private static boolean awaitRetry(BlockedPublication blocked, Exception e, long millis) {
         try {
-            return blocked.awaitRetry(
-                    "Committed, but publication is blocked: " + reason(e) + ". Trying again.", millis);
+            return blocked.awaitRetry(BlockedNotes.PUBLICATION + reason(e) + ". Trying again.", millis);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return false;

@@ -7,6 +7,7 @@ import io.rondo.base.log.Warnings;
 import io.rondo.client.engine.Engine;
 import io.rondo.engine.recorded.CountedWarnings;
 import io.rondo.jobmaster.client.FailureText;
+import io.rondo.jobmaster.client.protocol.BlockedNotes;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import java.io.IOException;
@@ -91,7 +92,12 @@ public final class FollowedJob {
     private void watch() {
         try {
             JobStatus status = engine.watch(rondoId, -1, 0);
+            String told = "";
             while (!status.state().isFinal()) {
+                if (BlockedNotes.isOne(status.note()) && !status.note().equals(told)) {
+                    told = status.note();
+                    LoggerFactory.getLogger(FollowedJob.class).error("{}", told); // which --quiet prints too
+                }
                 latest = status;
                 status = engine.watch(rondoId, status.version(), WATCH_MILLIS);
             }

@@ -1,6 +1,7 @@
 package io.rondo.jobmaster.server.core;
 
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.BlockedNotes;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
@@ -17,14 +18,11 @@ import java.util.stream.IntStream;
  * forever.
  */
 final class OutputActionPlanner {
-    private static final String PUBLICATION_BLOCKED = "Committed, but publication is blocked: ";
-    private static final String CLEANING_BLOCKED = "Cleaning up is blocked: ";
-
     private OutputActionPlanner() {}
 
     /** How a job's note begins while this step keeps failing. */
     static String blocked(AttemptId step) {
-        return Job.actionOf(step.task()) == OutputAction.PUBLISH ? PUBLICATION_BLOCKED : CLEANING_BLOCKED;
+        return Job.actionOf(step.task()) == OutputAction.PUBLISH ? BlockedNotes.PUBLICATION : BlockedNotes.CLEANING;
     }
 
     static boolean publishes(AttemptId attempt) {
@@ -33,7 +31,7 @@ final class OutputActionPlanner {
 
     /** Such a note is out of date once a step has succeeded. Another step that is still blocked writes it again. */
     static boolean saysBlocked(String note) {
-        return note != null && (note.startsWith(PUBLICATION_BLOCKED) || note.startsWith(CLEANING_BLOCKED));
+        return BlockedNotes.isOne(note);
     }
 
     /** The next step; empty if none is due or the output is in Rondo's store. */
