@@ -16,6 +16,7 @@ import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FsServerDefaults;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.PathFilter;
+import org.apache.hadoop.fs.PathIOException;
 import org.apache.hadoop.fs.QuotaUsage;
 import org.apache.hadoop.hdfs.protocol.HdfsConstants;
 import org.apache.hadoop.hdfs.protocol.SnapshotDiffReport;
@@ -25,6 +26,17 @@ abstract class ManagedFileSystem extends FileSystemWithoutAcls {
     /** HDFS's default name for a snapshot. */
     private static final DateTimeFormatter SNAPSHOT_NAME =
             DateTimeFormatter.ofPattern("'s'yyyyMMdd-HHmmss.SSS", Locale.ROOT);
+
+    /** Set while the shell runs on this thread. For a refusal by {@code false}, it would print "Input/output error". */
+    static final ThreadLocal<Boolean> NAMES_CAUSES = ThreadLocal.withInitial(() -> false);
+
+    /** Returns false, as HDFS does where it refuses. The shell gets an exception with the cause instead. */
+    static boolean refused(Path path, String cause) throws IOException {
+        if (NAMES_CAUSES.get()) {
+            throw new PathIOException(path.toUri().getPath(), cause);
+        }
+        return false;
+    }
 
     /** Throws an IOException if this file system is closed. */
     abstract FileStore store() throws IOException;

@@ -9,9 +9,12 @@ import org.apache.hadoop.fs.ParentNotDirectoryException;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.security.AccessControlException;
 
-/** Implements {@code FileSystem.rename}: to a new name, or into an existing directory. */
+/** Implements {@code FileSystem.rename}: to a new name, or into an existing directory. For one call. */
 final class Renaming {
     private final ManagedFileSystem files;
+
+    /** Why the last try has failed. */
+    private String cause = "It cannot be moved into or onto itself";
 
     Renaming(ManagedFileSystem files) {
         this.files = files;
@@ -19,6 +22,10 @@ final class Renaming {
 
     /** Returns false in the cases in which HDFS does. */
     boolean rename(Path source, Path target) throws IOException {
+        return tryRename(source, target) || ManagedFileSystem.refused(source, cause);
+    }
+
+    private boolean tryRename(Path source, Path target) throws IOException {
         String from = files.inStore(source);
         String to = files.inStore(target);
         if (from.equals("/") || to.startsWith(from + "/")) {
@@ -53,6 +60,7 @@ final class Renaming {
             return true;
         } catch (FileNotFoundException | FileAlreadyExistsException | ParentNotDirectoryException e) {
             FileSystem.LOG.debug("rename refused", e);
+            cause = e.getMessage();
             return false;
         }
     }

@@ -393,7 +393,7 @@ public class RondoFileSystem extends ManagedFileSystem {
         if (!recursive && listStatus(root).length > 0) {
             throw new PathIsNotEmptyDirectoryException("/");
         }
-        return false;
+        return refused(root, "The root of the store cannot be removed. Name what is in it, as with '/*'");
     }
 
     @Override
@@ -513,7 +513,13 @@ public class RondoFileSystem extends ManagedFileSystem {
     @Override
     public boolean setReplication(Path path, short requested) throws IOException {
         FileStatus status = getFileStatus(path);
-        return status.isFile() && status.getReplication() == requested;
+        if (!status.isFile() || status.getReplication() == requested) {
+            return status.isFile();
+        }
+        return refused(
+                path,
+                "The store has one replication for all files, which is " + status.getReplication()
+                        + ". An administrator changes it with: bin/ring replication " + requested);
     }
 
     @Override

@@ -23,7 +23,8 @@ import org.apache.hadoop.fs.shell.CommandFactory;
 
 /**
  * Hadoop's shell, with these changes: local paths are taken literally, {@code -cp} verifies its copies, {@code -text}
- * reads what jobs read, and wrong use and a missing cluster have the exit codes of the other commands.
+ * reads what jobs read, {@link SuccessLists} are no rows, refusals name their causes, and wrong use and a missing
+ * cluster have the exit codes of the other commands.
  */
 final class StoreShell extends FsShell {
     /** Commands with local sources, and commands with a local target. */
@@ -101,6 +102,8 @@ final class StoreShell extends FsShell {
     protected void registerCommands(CommandFactory factory) {
         factory.registerCommands(org.apache.hadoop.fs.shell.FsCommand.class);
         factory.addObject(new TextCommand(factory.getInstance("-text")), "-text");
+        factory.addObject(new SuccessLists.Cat(factory.getInstance("-cat")), "-cat");
+        factory.addObject(new SuccessLists.Merge(factory.getInstance("-getmerge")), "-getmerge");
         for (EntryCommand command : replacements) {
             command.setConf(getConf());
             factory.addObject(command, "-" + command.getName());
@@ -199,11 +202,13 @@ final class StoreShell extends FsShell {
         RondoFileSystem.CHANGES_TREES.set(Set.of("-chmod", "-chown", "-chgrp").contains(arguments[0])
                 && arguments.length > 1
                 && arguments[1].equals("-R"));
+        ManagedFileSystem.NAMES_CAUSES.set(true);
         int code;
         try {
             code = super.run(arguments);
         } finally {
             RondoFileSystem.CHANGES_TREES.remove();
+            ManagedFileSystem.NAMES_CAUSES.remove();
         }
         if (code <= 0) {
             return code == 0 ? 0 : BAD_USE;

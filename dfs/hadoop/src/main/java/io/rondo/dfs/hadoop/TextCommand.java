@@ -49,6 +49,11 @@ final class TextCommand extends org.apache.hadoop.fs.shell.FsCommand {
     }
 
     @Override
+    protected List<PathData> expandArgument(String argument) throws IOException {
+        return SuccessLists.passedOver(argument, super.expandArgument(argument));
+    }
+
+    @Override
     protected void processPath(PathData item) throws IOException {
         if (item.stat.isDirectory()) {
             throw new PathIsDirectoryException(item.toString());

@@ -250,7 +250,7 @@ class FsShellComparisonTest {
                 "-setrep 7 BASE/a")) {
             String output = run(base, command.split(" "));
             assertTrue(output.endsWith("= 1\n"), output);
-            assertTrue(output.contains("There are no ") || output.contains("Could not set replication"), output);
+            assertTrue(output.contains("There are no ") || output.contains("bin/ring replication 7"), output);
         }
         assertTrue(run(base, "-getfacl", "BASE/a").contains("user::rw-"), "the mode, as access rules");
     }

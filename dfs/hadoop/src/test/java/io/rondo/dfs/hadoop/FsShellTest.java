@@ -35,6 +35,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs Hadoop's shell like {@code bin/fs}, on a cluster with three storage nodes and small chunks. */
@@ -92,6 +93,49 @@ class FsShellTest {
         Files.write(file, Zstd.compress("a\t1\nb\t2\n".getBytes(StandardCharsets.US_ASCII)));
         run("-put", file.toString(), "/part-r-00000.zst");
         assertEquals("a\t1\nb\t2\n", run("-text", "/part-*").out());
+    }
+
+    @Test
+    void theListOfAJobIsNoRowUnlessItIsNamed() throws Exception {
+        String list = "{\n  \"job\": \"j1-1\",\n  \"submission\": \"s\",\n  \"files\": [\n  ]\n}\n";
+        Path output = Files.createDirectory(directory.resolve("listed"));
+        Files.writeString(output.resolve("_SUCCESS"), list);
+        Files.writeString(output.resolve("part-r-00000"), "row\n");
+        run("-put", output.toString(), "/listed");
+        Path merged = directory.resolve("merged list");
+        for (String source : List.of("/listed", "/listed/*", "/list*d")) {
+            run("-getmerge", source, merged.toString());
+            assertEquals("row\n", Files.readString(merged));
+        }
+        run("-touchz", "/listed/part-r-00001");
+        run("-getmerge", "-nl", "/listed", merged.toString());
+        assertEquals("row\n\n\n", Files.readString(merged));
+        run("-getmerge", "-nl", "-skip-empty-file", "/listed", merged.toString());
+        assertEquals("row\n\n", Files.readString(merged));
+        for (String command : List.of("-cat", "-text")) {
+            assertEquals("row\n", run(command, "/listed/*").out());
+            assertEquals(list, run(command, "/list*d/_SUCCESS").out());
+            assertTrue(run("-usage", command.substring(1)).out().contains(command + " [-ignoreCrc]"));
+        }
+        run("-cp", "-f", "/listed/part-r-00000", "/listed/_SUCCESS");
+        assertEquals("row\nrow\n", run("-cat", "/listed/*").out(), "another program's marker is read, as in Hadoop");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-setrep 1 /refused, one replication for all files",
+        "-rm -r -skipTrash /, root of the store",
+        "-mv /refused/a /refused/b/c, /refused/b",
+        "-mv /refused/a /refused/a/c, itself",
+        "-mv /refused /refused/below, itself",
+        "-mv /refused/a /refused/b, exists"
+    })
+    void aRefusalNamesItsCause(String command, String cause) throws Exception {
+        run("-mkdir", "-p", "/refused");
+        run("-touchz", "/refused/a", "/refused/b");
+        Result result = shell(cluster, command.split(" "));
+        assertEquals(1, result.code(), result::err);
+        assertTrue(result.err().contains(cause), result::err);
     }
 
     @Test
