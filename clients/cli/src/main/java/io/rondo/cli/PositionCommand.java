@@ -120,7 +120,8 @@ final class PositionCommand extends ClusterCommand {
         }
 
         String uri() {
-            return uri(arguments.get(0));
+            String path = arguments.get(0);
+            return StoreUri.isInStore(path) ? uri(path) : new PathResolution(true).outputUri(path);
         }
 
         Storage storage(String uri) {

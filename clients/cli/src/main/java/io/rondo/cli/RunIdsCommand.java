@@ -67,7 +67,7 @@ final class RunIdsCommand extends ClusterCommand {
 
     private static List<Load> ofPath(CommandLine line, String path) {
         if (!StoreUri.isInStore(path)) {
-            String uri = new PathResolution(true).uri(path);
+            String uri = new PathResolution(true).outputUri(path);
             return inOrder(IdList.read(Storages.withoutStore().of(uri), uri));
         }
         try (RemoteStore remote = openStore(line)) {

@@ -198,6 +198,9 @@ public final class ForeignOutput implements DirectoryOutput {
         FaultPoint.OUTPUT_RESERVED.reached();
         Optional<Entry> present = storage.stat(destination);
         try {
+            if (present.isEmpty() || mayAddTo(present.get()) || mayOverwrite(present.get())) {
+                storage.requireRenamable(destination, reserved); // a link to nothing is in the way too
+            }
             if (present.isPresent()) {
                 requireUsable(present.get());
             }
@@ -209,7 +212,7 @@ public final class ForeignOutput implements DirectoryOutput {
     }
 
     private void requireUsable(Entry present) throws IOException {
-        if (kept.any() && present.directory()) {
+        if (mayAddTo(present)) {
             DirectoryMerge.requireMovable(storage, destination, reserved);
         } else if (!mayOverwrite(present)) {
             throw RondoException.user(
@@ -237,6 +240,10 @@ public final class ForeignOutput implements DirectoryOutput {
             return "It is a " + (singleFile ? "directory" : "file") + ": choose another, or remove it.";
         }
         return "Choose another, remove it, or give --overwrite.";
+    }
+
+    private boolean mayAddTo(Entry present) {
+        return kept.any() && present.directory();
     }
 
     private boolean mayOverwrite(Entry present) {

@@ -1,8 +1,10 @@
 package io.rondo.mapreduce.commit;
 
+import io.rondo.base.disk.Disk;
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.hadoop.HadoopProtection;
 import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.disk.Renames;
 import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.Protection;
 import io.rondo.engine.data.storage.Usage;
@@ -351,10 +353,14 @@ final class Directories {
     }
 
     private static void force(java.nio.file.Path entry) throws IOException {
-        if (Files.isReadable(entry)) { // one may write to a directory that one cannot open
-            try (FileChannel channel = FileChannel.open(entry, StandardOpenOption.READ)) {
-                channel.force(true);
-            }
+        if (!Files.isReadable(entry)) {
+            return; // one may write to a directory that one cannot open
+        } else if (Files.isDirectory(entry)) {
+            Disk.syncDirectory(entry);
+            return;
+        }
+        try (FileChannel channel = FileChannel.open(entry, StandardOpenOption.READ)) {
+            channel.force(true);
         }
     }
 
@@ -362,11 +368,11 @@ final class Directories {
     Optional<String> obstacleToMove(Path directory) throws IOException {
         if (directory.isRoot()) {
             return Optional.of("is the root of its file system");
-        } else if (isLink(directory)) {
-            return Optional.of("is a symbolic link");
-        } else if (local
-                && !Files.getFileStore(onDisk(directory)).equals(Files.getFileStore(onDisk(directory.getParent())))) {
-            return Optional.of("is a mount point");
+        }
+        Optional<Renames.Hindrance> hindrance =
+                local ? Renames.tryOut(onDisk(directory), onDisk(directory.getParent())) : Optional.empty();
+        if (hindrance.isPresent()) {
+            return Optional.of(hindrance.get().cause());
         } else if (!local && files.getFileStatus(directory).isSnapshotEnabled()) {
             return Optional.of("may have snapshots");
         } else if (!local && files.getFileStatus(directory).isEncrypted()) {

@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 
@@ -52,6 +53,12 @@ final class LocalProtection implements Protection {
     @Override
     public Set<Loss> copy(String model, String entry) throws IOException {
         return copy(model, entry, mode -> mode);
+    }
+
+    @Override
+    public Optional<String> obstacleToReplacing(String entry, String own) throws IOException {
+        return Renames.mountWithin(LocalStorage.path(entry))
+                .map(mount -> "holds the mount point " + mount + ". Unmount that, or choose another output");
     }
 
     @Override

@@ -380,9 +380,17 @@ public class LocalStorage implements OutputStorage {
         } else if (!Files.isWritable(path)) {
             return Optional.of("may not be written");
         }
-        return Files.getFileStore(path).equals(Files.getFileStore(path(own)))
+        return !Renames.isMountPoint(path) && Files.getFileStore(path).equals(Files.getFileStore(path(own)))
                 ? Optional.empty()
                 : Optional.of("is a mount point");
+    }
+
+    @Override
+    public void requireRenamable(String uri, String own) throws IOException {
+        Optional<Renames.Hindrance> hindrance = Renames.tryOut(path(uri), path(own));
+        if (hindrance.isPresent()) {
+            throw hindrance.get().refusal();
+        }
     }
 
     @Override

@@ -52,6 +52,13 @@ public interface OutputStorage extends Storage {
         return Optional.empty();
     }
 
+    /**
+     * Throws USER {@code output-unusable} if it is known that no rename could take an entry from this place, or put one there.
+     *
+     * @param own a directory that this process has made, which is renamed before it is deleted
+     */
+    default void requireRenamable(String uri, String own) throws IOException {}
+
     /** Makes the entries of a directory durable, after {@link #moveUnsynced}. Several threads may call it at once. */
     default void syncDirectory(String uri) throws IOException {}
 

@@ -4,6 +4,11 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.text.ShellWords;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.HiddenNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -25,6 +30,9 @@ public record PathResolution(boolean local, List<Address> masters, boolean sameM
             Pattern.compile("(rondo|file|hdfs):.*|[a-zA-Z][a-zA-Z0-9+.-]+:/.*", Pattern.DOTALL);
 
     private static final Pattern WITH_HOST = Pattern.compile("(rondo|file)://([^/]*)(/.*)?", Pattern.DOTALL);
+
+    /** As many as Linux follows. */
+    private static final int MAX_LINKS = 40;
 
     private static final String OTHER_WAYS = ", or write file:/… for a directory that every worker sees."
             + " Your own minicluster takes plain paths with --cluster mini.";
@@ -70,7 +78,10 @@ public record PathResolution(boolean local, List<Address> masters, boolean sameM
         return stripSlash(Path.of(path).toAbsolutePath().normalize().toUri().toString());
     }
 
-    /** Like {@link #uri}, for a path that a job writes. */
+    /**
+     * Like {@link #uri}, for a path that a job writes. A symbolic link stands for its target, since a rename would replace
+     * the link. So all names of an output share its reservation and its list of loads.
+     */
     public String outputUri(String path) {
         if (!sameMachine && !path.isEmpty() && !URI.matcher(path).matches()) {
             String stored = ShellWords.quoted("rondo:/" + name(path));
@@ -80,7 +91,51 @@ public record PathResolution(boolean local, List<Address> masters, boolean sameM
                             + stored + " and fetch the result with: bin/fs -get " + stored + " " + ShellWords.path(path)
                             + OTHER_WAYS);
         }
-        return uri(path);
+        String uri = uri(path);
+        return uri.startsWith("file:") && Files.isSymbolicLink(LocalStorage.path(uri)) ? followed(uri) : uri;
+    }
+
+    private static String followed(String uri) {
+        Path link = LocalStorage.path(uri);
+        if (Files.exists(link) && !Files.isDirectory(link) && !Files.isRegularFile(link)) {
+            return uri; // as /dev/stdout, whose target has no path
+        }
+        String target;
+        try {
+            target = stripSlash(targetOf(link).toUri().toString());
+        } catch (IOException e) {
+            throw RondoException.user(
+                    "output-unusable",
+                    "The output " + link + " is a symbolic link that cannot be followed: " + e.getMessage() + ".",
+                    e);
+        }
+        Path loads = LocalStorage.path(HiddenNames.beside(uri) + HiddenNames.IDS);
+        if (Files.exists(loads, LinkOption.NOFOLLOW_LINKS)) { // the output was moved, and the link left in its place
+            throw RondoException.user(
+                    "output-unusable",
+                    "The output " + link + " is a symbolic link, and its list of loads " + loads + " lies beside the"
+                            + " link, where a retry would not find it. Move that list to "
+                            + LocalStorage.path(HiddenNames.beside(target) + HiddenNames.IDS)
+                            + ", or remove it if it is not about that output.");
+        }
+        return target;
+    }
+
+    /** The last target need not exist, since the job makes it. Its directory must, or a disk may not be mounted. */
+    private static Path targetOf(Path link) throws IOException {
+        Path path = link;
+        for (int links = 0; !Files.exists(path) && Files.isSymbolicLink(path); links++) {
+            if (links == MAX_LINKS) {
+                throw new IOException("it leads to a loop of links");
+            }
+            path = path.resolveSibling(Files.readSymbolicLink(path));
+        }
+        if (Files.exists(path)) {
+            return path.toRealPath();
+        } else if (!Files.isDirectory(path.getParent())) {
+            throw new IOException("there is no directory " + path.getParent() + ". Make or mount it");
+        }
+        return path.getParent().toRealPath().resolve(path.getFileName());
     }
 
     /** Removes the host. It must be this host for files and this cluster for the store. */

@@ -5,6 +5,7 @@ import io.rondo.api.SaveMode;
 import io.rondo.api.io.IncrementalSource;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.disk.Renames;
 import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.io.Participant;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -87,7 +89,7 @@ final class OutputChecks {
                 .anyMatch(input -> input.origin() instanceof IncrementalSource || input.origin() instanceof SinkFinder);
         List<String> replaced = plan.fileOutputs()
                 .filter(files -> written && DefinedJob.replaces(modeOf(files)))
-                .map(files -> paths.uri(files.path()))
+                .map(files -> paths.outputUri(files.path()))
                 .toList();
         return replaced.stream()
                 .filter(uri -> OutputLocations.holdsAny(uri, inputs)
@@ -104,7 +106,7 @@ final class OutputChecks {
             if (files == null || !DefinedJob.replaces(modeOf(files))) {
                 continue;
             }
-            String uri = paths.uri(files.path());
+            String uri = paths.outputUri(files.path());
             List<String> read = inputsWithin(uri);
             // Others may write to the partitions that a job leaves alone.
             boolean onePart = modeOf(files) == SaveMode.OVERWRITE_PARTITIONS
@@ -152,8 +154,8 @@ final class OutputChecks {
         List<PlannedOutput> targets = new ArrayList<>();
         for (OutputPlan<?, ?> output : plan.outputs()) {
             PlannedOutput target = output.files()
-                    .map(files ->
-                            files(output, files, listener.mode(paths.uri(files.path()), modeOf(files)), recovered))
+                    .map(files -> files(
+                            output, files, listener.mode(paths.outputUri(files.path()), modeOf(files)), recovered))
                     .orElseGet(() -> PlannedOutput.sink(
                             output.name(), output.destination().name()));
             writable.accept(target);
@@ -168,13 +170,20 @@ final class OutputChecks {
     private PlannedOutput files(OutputPlan<?, ?> output, Output<?, ?> files, SaveMode mode, boolean recovered) {
         String path = files.path();
         PlannedOutput planned = files.singleFile()
-                ? PlannedOutput.file(output.name(), paths.uri(path), mode)
-                : PlannedOutput.directory(output.name(), paths.uri(path), mode);
+                ? PlannedOutput.file(output.name(), paths.outputUri(path), mode)
+                : PlannedOutput.directory(output.name(), paths.outputUri(path), mode);
         Storage storage = storages.apply(planned.place());
         if (written && files.singleFile()) {
             requireFilePossible(planned, storage);
         }
         try {
+            if (written && planned.mayExist() && paths.sameMachine() && storage instanceof LocalStorage) {
+                // A container may not be able to write beside its volume, and would fail with another cause.
+                Optional<Renames.Hindrance> hindrance = Renames.lookAt(LocalStorage.path(planned.place()));
+                if (hindrance.isPresent()) {
+                    throw hindrance.get().refusal();
+                }
+            }
             if (written && planned.adds()) {
                 new EarlierOutput(storage, planned, output).requireAlike();
             } else if (written && !recovered && !planned.mayExist() && BucketLayout.isTaken(storage, planned.place())) {
