@@ -150,7 +150,7 @@ final class RecoverCommand extends Command {
     }
 
     private static String outsideStore(String path) {
-        String uri = new PathResolution(true).uri(path);
+        String uri = new PathResolution(true).outputUri(path);
         if (StoreUri.isInStore(uri)) {
             throw new UsageException("A cluster recovers the jobs that write to its store by itself.", null);
         }
@@ -253,7 +253,7 @@ final class RecoverCommand extends Command {
     }
 
     private static List<Path> jars(CommandLine line, FetchedFiles fetched, ProgramPacker packer) {
-        Path program = fetched.local(line.getOptionValue(PROGRAM));
+        Path program = fetched.local(line, line.getOptionValue(PROGRAM));
         List<Path> libraries = fetched.of(line, "libjars");
         List<Path> jars = new ArrayList<>();
         jars.add(ProgramPacker.accepts(program) ? packer.jar(program, libraries) : packer.loadable(program));

@@ -638,7 +638,7 @@ public final class SubmitCommand extends Command {
             String programClass = examples.find(words.get(1)).programClass();
             return new Arguments(libraries, files, programClass, words.subList(2, words.size()));
         }
-        Path jar = fetched.local(words.get(0));
+        Path jar = fetched.local(line, words.get(0));
         if (ProgramPacker.accepts(jar)) {
             ProgramPacker.Packed packed = packer.pack(jar, words.subList(1, words.size()), libraries);
             return new Arguments(packed.classPath(), files, packed.programClass(), packed.arguments());
