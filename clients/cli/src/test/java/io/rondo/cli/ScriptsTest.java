@@ -83,13 +83,35 @@ class ScriptsTest {
         }
     }
 
+    public static final class Labels implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Text.lines(args.get(0))).map(Label.class).write(Text.table(args.get(1)));
+        }
+    }
+
+    static final class Label implements Mapper<Long, String, String, String> {
+        private String label;
+
+        @Override
+        public void setup(TaskContext context) throws IOException {
+            label = Files.readString(context.file("label"));
+        }
+
+        @Override
+        public void map(Long offset, String line, Emitter<String, String> out) {
+            out.emit(line, label);
+        }
+    }
+
     @BeforeAll
     static void start() throws IOException {
         cluster = ThreadCluster.start(
                 new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, Settings.of(Map.of())));
         jar = directory.resolve("program.jar");
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
-            for (Class<?> type : List.of(ScriptsTest.class, Talkative.class, Lines.class, Unruly.class)) {
+            for (Class<?> type :
+                    List.of(ScriptsTest.class, Talkative.class, Lines.class, Unruly.class, Labels.class, Label.class)) {
                 String name = type.getName().replace('.', '/') + ".class";
                 out.putNextEntry(new JarEntry(name));
                 try (InputStream in = type.getClassLoader().getResourceAsStream(name)) {
@@ -139,9 +161,61 @@ class ScriptsTest {
     }
 
     @Test
+    void aSideFileMayBeInTheStoreAndHaveAnotherName() throws IOException {
+        Settings named = Settings.of(Map.of("rondo.cluster", cluster.addresses()));
+        try (var remote = ClusterCommand.openStore(named);
+                var file = remote.store().create("/label", false)) {
+            file.write(new byte[] {'x'}, 0, 1);
+        }
+        Path local = Files.writeString(directory.resolve("a #b"), "x");
+        Path output = directory.resolve("labelled");
+        for (String file : List.of("rondo:/label", "rondo:/label#label", local + "#label", local.toUri() + "#label")) {
+            assertExit(ExitCode.SUCCEEDED, new SubmitCommand(), labels(file, "file:" + output));
+            assertEquals("a\tx\nb\tx\na\tx\n", Files.readString(output.resolve("part-m-00000")));
+            assertEquals(0, Files.size(output.resolve("_SUCCESS")));
+        }
+        assertExit(ExitCode.SUCCEEDED, new SubmitCommand(), labels("rondo:/label," + local, "rondo:/labelled"));
+        try (var remote = ClusterCommand.openStore(named)) {
+            assertEquals(
+                    0, remote.store().status("/labelled/_SUCCESS").orElseThrow().length());
+        }
+
+        Map<String, String> refusals =
+                Map.of("rondo:/none", "does not exist", local + "#../a", "without a slash", "rondo:/", "a directory");
+        refusals.forEach((file, cause) -> {
+            assertExit(ExitCode.BAD_USE, new SubmitCommand(), labels(file, "rondo:/labelled"));
+            assertOneDocument(cause);
+        });
+        assertExit(ExitCode.BAD_USE, new SubmitCommand(), "--json", "--files", "rondo:/label", jar.toString());
+        assertOneDocument("no cluster is named");
+    }
+
+    private static String[] labels(String files, String output) {
+        return new String[] {
+            "--json",
+            "--overwrite",
+            "--cluster",
+            cluster.addresses(),
+            "--files",
+            files,
+            jar.toString(),
+            Labels.class.getName(),
+            "file:" + directory + "/good",
+            output
+        };
+    }
+
+    @Test
     void aJobInThisProcessPrintsOneDocument() throws IOException {
         Path output = directory.resolve("out");
-        String[] submit = {"--json", jar.toString(), Talkative.class.getName(), directory + "/good", output.toString()};
+        String[] submit = {
+            "--json",
+            "-Drondo.success-list=true",
+            jar.toString(),
+            Talkative.class.getName(),
+            directory + "/good",
+            output.toString()
+        };
         assertExit(ExitCode.SUCCEEDED, new SubmitCommand(), submit);
         assertOneDocument("\"my.lines.all\":3");
         assertTrue(Files.readString(output.resolve("_SUCCESS")).contains("\"my.lines.all\": 3"), "counted by maps");

@@ -10,6 +10,7 @@ import io.rondo.engine.data.storage.HiddenNames;
 import io.rondo.engine.data.storage.OutputGuard;
 import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.data.storage.Storage.Entry;
+import io.rondo.engine.planned.listing.ListedFiles;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -37,7 +38,8 @@ import java.util.regex.Pattern;
  * .NAME.rondo-claim-ID/     renamed to reserved, and back before it is deleted, so that reserved always names its job
  * .NAME.rondo-ID/attempts/  the attempts' private files
  * .NAME.rondo-ID/ready/     the chosen files and _SUCCESS; renamed to NAME
- * .NAME.rondo-ID/prepared/  on a cluster: shows that there was a ready, which may since have been published
+ * .NAME.rondo-ID/prepared/  on a cluster: shows that there was a ready, which may since have been published.
+ *                           Moved into reserved as published-ID before _SUCCESS is emptied
  * .NAME.rondo-replacing-ID/ for a job that overwrites NAME: holds the replaced output as out/ until the end
  * .NAME.rondo-old-ID/       replacing or adding while it is deleted; or the replaced output, if replacing cannot take it
  * .NAME.rondo-adding-ID/    for a job that adds to NAME: holds it as out/ while files are moved in, and replaced files
@@ -79,10 +81,6 @@ public final class ForeignOutput implements DirectoryOutput {
     private static final Set<String> LASTING =
             Set.of("Not a directory", "Read-only file system", "Operation not permitted");
 
-    /** The line of {@code _SUCCESS} for a file that is not in one of the formats of rows. */
-    private static final Pattern OTHER_THAN_TABLE = Pattern.compile(
-            "(?m)^    \\{\"name\": (?!.*part-.*\\.(csv|json|avro|parquet)(\\.\\w+)?\", ).*\", \"length\"");
-
     /** Holds replaced files, which their own directories no longer protect. */
     static final String BIN = "/replaced";
 
@@ -103,6 +101,7 @@ public final class ForeignOutput implements DirectoryOutput {
     private final String reserved;
     private final String claim;
     private final String unpublished;
+    private final String finished;
     final String hidden;
     private final String old;
     final String adding;
@@ -161,6 +160,7 @@ public final class ForeignOutput implements DirectoryOutput {
         this.reserved = sibling + HiddenNames.RESERVED;
         this.claim = sibling + "claim-" + owner.submission();
         this.unpublished = "/unpublished-" + owner.submission();
+        this.finished = reserved + "/published-" + owner.submission();
         this.hidden = sibling + owner.submission();
         this.old = sibling + HiddenNames.OLD + owner.submission();
         this.adding = sibling + HiddenNames.ADDING + owner.submission();
@@ -516,7 +516,7 @@ public final class ForeignOutput implements DirectoryOutput {
      * output is at stake.
      */
     private void requirePublished() throws IOException {
-        if (containsOurs()) {
+        if (hasPublished()) {
             return;
         }
         Optional<String> replaced = replaced();
@@ -644,7 +644,7 @@ public final class ForeignOutput implements DirectoryOutput {
             guard.endSettingAside(replacing, old);
         }
         if (!successList) {
-            emptySuccessOfTable();
+            emptySuccess();
         }
         storage.deleteTree(hidden);
         FaultPoint.OUTPUT_CLEANING.reached();
@@ -653,19 +653,17 @@ public final class ForeignOutput implements DirectoryOutput {
     }
 
     /**
-     * Polars refuses a directory in which another file than the table's has bytes. The empty file is made in the job's hidden
-     * directory, so that a late call cannot touch the output of a later job.
+     * Readers take every byte in the directory for a row. The empty file is made in the job's hidden directory, so that a
+     * late call cannot touch the output of a later job.
      */
-    private void emptySuccessOfTable() throws IOException {
+    private void emptySuccess() throws IOException {
         String success = destination + "/" + SuccessFile.NAME;
         Optional<Entry> entry =
-                storage.scheme().equals("file") && storage.stat(hidden).isPresent()
-                        ? storage.stat(success)
-                        : Optional.empty();
+                storage.stat(hidden).isPresent() && !singleFile ? storage.stat(success) : Optional.empty();
         String start =
                 entry.isEmpty() || entry.get().directory() ? "" : PreparedDirectory.readStart(storage, entry.get());
-        if (SuccessFile.isOf(owner.submission(), start)
-                && !OTHER_THAN_TABLE.matcher(start).find()) {
+        if (SuccessFile.isOf(owner.submission(), start) && !needsList(start)) {
+            keepEvidenceOfCommit();
             String empty = hidden + "/" + SuccessFile.NAME;
             storage.deleteTree(empty);
             write(empty, new byte[0]);
@@ -675,6 +673,27 @@ public final class ForeignOutput implements DirectoryOutput {
             storage.syncDirectory(destination.substring(0, destination.lastIndexOf('/') + 1));
             storage.replace(empty, success);
         }
+    }
+
+    /** If a cluster loses the job before the reservation is gone, whoever settles it must still see that it has committed. */
+    private void keepEvidenceOfCommit() throws IOException {
+        try {
+            if (storage.stat(prepared.mark()).isPresent()) {
+                storage.move(prepared.mark(), finished);
+            }
+        } catch (NoSuchFileException | FileAlreadyExistsException | AccessDeniedException e) {
+            // The call is late, or another user's. The cleaning must end all the same.
+        }
+    }
+
+    /** Whether the destination has this job's output, or had it when the cleaning emptied its _SUCCESS. */
+    boolean hasPublished() throws IOException {
+        return containsOurs() || storage.stat(finished).isPresent();
+    }
+
+    private static boolean needsList(String success) {
+        return ListedFiles.in(success.getBytes(StandardCharsets.UTF_8)).orElse(Map.of()).keySet().stream()
+                .anyMatch(SuccessFile::needsList);
     }
 
     private final class Guard extends OutputGuard<String> {

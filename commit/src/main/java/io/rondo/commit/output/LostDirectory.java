@@ -33,9 +33,9 @@ final class LostDirectory {
         this.prepared = output.prepared;
     }
 
-    /** An output that was published and then moved away is unclear, and so is one whose cleaning has begun. */
+    /** An output that was published and then moved away is unclear, and so is an unpublished one whose cleaning has begun. */
     Progress progress() throws IOException {
-        if (setAside().isPresent() || exists(prepared.emptied()) || (!target.singleFile() && output.containsOurs())) {
+        if (setAside().isPresent() || exists(prepared.emptied()) || (!target.singleFile() && output.hasPublished())) {
             return Progress.COMMITTED;
         }
         if (!exists(prepared.attempts()) || (exists(prepared.mark()) && !exists(prepared.uri()))) {

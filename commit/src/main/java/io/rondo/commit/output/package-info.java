@@ -2,11 +2,11 @@
  * The steps of a commit for outputs outside Rondo's store. Start with {@link io.rondo.commit.output.ForeignOutput}.
  * Nothing here decides whether a job commits; the jobmaster does.
  *
- * <h2>A table's _SUCCESS on a disk is emptied after the commit</h2>
+ * <h2>_SUCCESS on a file system is emptied after the commit</h2>
  *
- * <p>Polars refuses a directory in which any file other than the table's own has content. So for an output of CSV,
- * JSON, Avro or Parquet on a disk, {@code _SUCCESS} is empty once the job has ended, unless the job sets
- * {@code rondo.success-list}.
+ * <p>{@code cat out/*} would print its content among the rows, and Polars would refuse the directory. So on a disk and
+ * on HDFS, {@code _SUCCESS} is empty once the job has ended, unless the job sets {@code rondo.success-list}. Positions
+ * and lists of loads keep theirs, since they are read by way of it.
  *
  * <p>The file cannot be empty from the start. During the commit it names the job's submission, which tells a repeated
  * step or a recovery whose output the directory is. {@code ForeignOutput} therefore empties it only in the last step,

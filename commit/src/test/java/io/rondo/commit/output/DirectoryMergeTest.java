@@ -44,7 +44,7 @@ class DirectoryMergeTest {
     private Kept kept = Kept.ALL;
 
     private ForeignOutput output(OutputStorage storage) {
-        OutputTarget target = new OutputTarget("out", destination.toUri().toString(), false, kept);
+        OutputTarget target = new OutputTarget("out", destination.toUri().toString(), false, kept, false, true);
         return new ForeignOutput(storage, target, new ForeignOutput.Owner(ID, "j1-1"));
     }
 

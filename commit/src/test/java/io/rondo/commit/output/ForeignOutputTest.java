@@ -60,6 +60,9 @@ class ForeignOutputTest {
     private Path parent;
     private Path destination;
 
+    /** Whether the jobs ask for the list in _SUCCESS, by which {@link #whole} knows them. Those that write a table do not. */
+    private boolean listing = true;
+
     @BeforeEach
     void chooseDestination() {
         parent = temporary.resolve("some where");
@@ -68,7 +71,8 @@ class ForeignOutputTest {
 
     /** All jobs here have the same number, like the first jobs of two clusters. */
     private ForeignOutput output(OutputStorage on, String submission, boolean overwrite) {
-        OutputTarget target = new OutputTarget("out", destination.toUri().toString(), overwrite);
+        OutputTarget target =
+                new OutputTarget("out", destination.toUri().toString(), overwrite, Kept.NONE, false, listing);
         return new ForeignOutput(on, target, new ForeignOutput.Owner(submission, JOB));
     }
 
@@ -530,6 +534,7 @@ class ForeignOutputTest {
     }
 
     private ForeignOutput publishedTable(String submission) throws IOException {
+        listing = false;
         ForeignOutput output = output(storage, submission, true);
         output.reserve();
         output.prepare(table(output), COUNTERS);
@@ -547,6 +552,29 @@ class ForeignOutputTest {
         });
         assertEquals(0, Files.size(destination.resolve("_SUCCESS")));
         assertThrows(RondoException.class, () -> second.prepare(List.of(), COUNTERS));
+        assertEquals(List.of("out ä"), names(parent));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"part-r-00000, false", "part-r-00000.gz, false", "_position, true"})
+    void onlyAPositionKeepsItsListUnasked(String name, boolean kept) throws IOException {
+        listing = false;
+        output().reserve();
+        PrivateFile file = write(output()).get(0);
+        output().prepare(List.of(new PrivateFile(name, file.uri(), file.length(), file.crc())), COUNTERS);
+        output().publish();
+        output().clean();
+        assertEquals(kept, Files.size(destination.resolve("_SUCCESS")) > 0);
+    }
+
+    /** Its submitter follows the links that it sees. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLinkIsRefusedAtTheReservation(boolean dangling) throws IOException {
+        Path target = dangling ? temporary.resolve("none") : Files.createDirectory(temporary.resolve("target"));
+        Files.createSymbolicLink(Files.createDirectories(parent).resolve("out ä"), target);
+        RondoException refusal = assertThrows(RondoException.class, output(storage, SUBMISSION, true)::reserve);
+        assertTrue(refusal.getMessage().contains("Write to its target, " + target), refusal::getMessage);
         assertEquals(List.of("out ä"), names(parent));
     }
 

@@ -128,6 +128,15 @@ record MemoryFiles(
         below(from).forEach(path -> entries.put(to + path.substring(from.length()), entries.remove(path)));
     }
 
+    @Override
+    public void replace(String from, String to) throws IOException {
+        changing.run();
+        if (!entries.containsKey(from)) {
+            throw new NoSuchFileException(from);
+        }
+        entries.put(to, entries.remove(from));
+    }
+
     /** Entry by entry, as on a local disk. */
     @Override
     public void deleteTree(String uri) {

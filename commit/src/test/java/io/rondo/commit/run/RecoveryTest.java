@@ -228,9 +228,10 @@ class RecoveryTest {
         for (String output : outputs.split(",")) {
             if (!output.equals("ledger")) {
                 assertTrue(world.files.containsKey(output + "/part-m-00000"), history);
-                String success =
-                        new String(world.files.get(output + "/_SUCCESS").orElseThrow(), StandardCharsets.UTF_8);
-                world.booked.forEach(job -> assertTrue(success.contains(job.substring("j1-1-".length())), history));
+                assertEquals(0, world.files.get(output + "/_SUCCESS").orElseThrow().length, history);
+                String writer =
+                        new String(world.files.get(output + "/part-m-00000").orElseThrow(), StandardCharsets.UTF_8);
+                world.booked.forEach(job -> assertTrue(writer.contains(job.substring("j1-1-".length())), history));
             }
         }
     }

@@ -13,6 +13,7 @@ import io.rondo.api.SaveMode;
 import io.rondo.api.Text;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.Committer;
+import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.base.config.Settings;
@@ -36,6 +37,7 @@ import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
 import io.rondo.jobmaster.client.submit.Artifacts;
 import io.rondo.jobmaster.client.submit.JobPreparation;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -277,12 +279,15 @@ final class World implements Clock {
                     String uri = new ForeignOutput(
                                     storage, target, new ForeignOutput.Owner(submission.submission(), "j1-1"))
                             .privateFile(attempt, "0");
-                    storage.create(uri).close();
+                    byte[] content = submission.submission().getBytes(StandardCharsets.UTF_8);
+                    try (OutputFile file = storage.create(uri)) {
+                        file.write(content, 0, content.length);
+                    }
                     String name = target.kept().any() ? "part-m-00000-" + submission.submission() : "part-m-00000";
                     written.add(new OutputFiles(
                             submission.outputs().indexOf(target),
                             List.of(),
-                            List.of(new PrivateFile(name, uri, 0, 0))));
+                            List.of(new PrivateFile(name, uri, content.length, 0))));
                 }
             }
             return new TaskManifest(attempt, written, Map.of());

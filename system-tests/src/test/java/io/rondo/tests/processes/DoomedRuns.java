@@ -101,7 +101,7 @@ final class DoomedRuns {
     }
 
     static Rondo engine(String directory) {
-        return Rondo.embedded(Map.of("rondo.run-directory", directory + "/runs"));
+        return Rondo.embedded(Map.of("rondo.run-directory", directory + "/runs", "rondo.success-list", "true"));
     }
 
     /** A job whose name begins with "overwrite" may replace its outputs, and one with "new" is incremental. */

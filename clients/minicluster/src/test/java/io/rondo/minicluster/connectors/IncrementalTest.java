@@ -243,10 +243,11 @@ class IncrementalTest {
         put("in/a", "1\n");
         Jobs jobs = rondo.incremental(position);
         jobs.run(Copy.class, path("in"), path("out"));
-        String before = stored() + Files.readString(directory.resolve("out/_SUCCESS"));
+        String before = stored() + Files.readAttributes(directory.resolve("out/_SUCCESS"), "fileKey,lastModifiedTime");
         assertTrue(jobs.run(Copy.class, path("in"), path("out")).nothingNew());
         assertTrue(jobs.overwrite().run(Copy.class, path("in"), path("out")).nothingNew());
-        assertEquals(before, stored() + Files.readString(directory.resolve("out/_SUCCESS")));
+        assertEquals(
+                before, stored() + Files.readAttributes(directory.resolve("out/_SUCCESS"), "fileKey,lastModifiedTime"));
         assertEquals(
                 JobState.SUCCEEDED,
                 cluster.run(OwnCopy.class, 0, path("in"), position, path("out")).state());

@@ -124,7 +124,7 @@ class HdfsJobsTest {
                         .lines()
                         .sorted()
                         .reduce("", (all, line) -> all + line + "\n"));
-        assertTrue(read("/results/out ä/_SUCCESS").contains("\"crc32c\""));
+        assertEquals("", read("/results/out ä/_SUCCESS"));
         assertEquals(List.of("out ä"), names("/results"), "nothing hidden is left");
     }
 

@@ -146,6 +146,7 @@ class KilledDriverTest {
                         "-XX:-BytecodeVerificationRemote"),
                 List.of(
                         "-Drondo.run-directory=runs",
+                        "-Drondo.success-list=true",
                         "--libjars",
                         SparkProcess.location(Class.forName("org.postgresql.Driver"))),
                 GatedJobs.class,

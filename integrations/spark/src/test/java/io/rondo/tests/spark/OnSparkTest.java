@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("full")
 class OnSparkTest {
+    private static final String LISTING = "-Drondo.success-list=true";
     private static final Launcher LAUNCHER =
             "3.5".equals(System.getProperty("rondo.spark")) ? Launcher.SPARK_SUBMIT_3_5 : Launcher.SPARK_SUBMIT;
 
@@ -83,7 +84,13 @@ class OnSparkTest {
     @Test
     void eachTaskBorrowsTheCoresThatSparkGaveIt() throws Exception {
         try (SparkProcess spark = new SparkProcess(
-                LAUNCHER, directory, "local[2]", List.of("-Dspark.task.cpus=2"), List.of(), Borrowing.class, "out")) {
+                LAUNCHER,
+                directory,
+                "local[2]",
+                List.of("-Dspark.task.cpus=2"),
+                List.of(LISTING),
+                Borrowing.class,
+                "out")) {
             spark.ends(0, "SUCCEEDED");
         }
         String success = Files.readString(directory.resolve("out/_SUCCESS"));
@@ -94,7 +101,14 @@ class OnSparkTest {
     void theTasksOfAnExecutorShareAnObjectUntilTheJobEnds() throws Exception {
         Path events = directory.resolve("events");
         try (SparkProcess spark = new SparkProcess(
-                LAUNCHER, directory, "local[2]", List.of(), List.of(), Sharing.class, "out", events.toString())) {
+                LAUNCHER,
+                directory,
+                "local[2]",
+                List.of(),
+                List.of(LISTING),
+                Sharing.class,
+                "out",
+                events.toString())) {
             spark.ends(0, "SUCCEEDED");
         }
         assertEquals(List.of("made", "closed"), Files.readAllLines(events));
@@ -295,7 +309,7 @@ class OnSparkTest {
                 Launcher.BIN_SUBMIT,
                 directory,
                 master,
-                List.of("-Dtrouble=" + trouble, "--files", label.toString()),
+                List.of("-Dtrouble=" + trouble, LISTING, "--files", label.toString()),
                 Troubled.class,
                 directory.toString());
     }

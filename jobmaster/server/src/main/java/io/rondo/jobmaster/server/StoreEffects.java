@@ -99,7 +99,7 @@ final class StoreEffects {
                     requireNoArrival(job, i);
                     List<SealedFile> files = written.get(i);
                     if (!outputs.get(i).singleFile()) {
-                        files.add(success(job, files, transactions));
+                        files.add(success(job, outputs.get(i), files, transactions));
                     }
                     transactions.prepare(job.id(), StoreUri.path(outputs.get(i).uri()), files);
                     FaultPoint.STORE_OUTPUT_PREPARED.reached();
@@ -161,7 +161,11 @@ final class StoreEffects {
                         .sum();
     }
 
-    private static SealedFile success(StoreJob job, List<SealedFile> files, OutputTransactions transactions) {
+    private static SealedFile success(
+            StoreJob job, OutputTarget output, List<SealedFile> files, OutputTransactions transactions) {
+        if (!output.successList() && files.stream().map(SealedFile::name).noneMatch(SuccessFile::needsList)) {
+            return new SealedFile(SuccessFile.NAME, 0, 0, List.of());
+        }
         List<SuccessFile.Part> parts = files.stream()
                 .map(file -> new SuccessFile.Part(file.name(), file.length(), file.crc()))
                 .toList();

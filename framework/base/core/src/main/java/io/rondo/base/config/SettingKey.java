@@ -163,8 +163,8 @@ public enum SettingKey {
             "rondo.success-list",
             "false",
             SettingRule.FLAG,
-            "Whether _SUCCESS of a CSV, JSON, Avro or Parquet output on a disk lists the files and counters, for"
-                    + " scripts that read it. Polars refuses such a directory."),
+            "Whether _SUCCESS lists the files and counters outside buckets too, for scripts that read it. Polars"
+                    + " refuses such a directory."),
     REJECTS(
             "rondo.rejects",
             "",

@@ -304,7 +304,7 @@ public record JobSubmission(
 
     /**
      * @param uri with scheme {@code rondo}, {@code file} or {@code hdfs}; or {@code sink:} and a sink's name
-     * @param successList whether {@code _SUCCESS} keeps its content even beside a table's files on a disk
+     * @param successList whether the job asks for a {@link SuccessFile} with content
      */
     public record OutputTarget(
             String name, String uri, boolean overwrite, Kept kept, boolean singleFile, boolean successList) {

@@ -1,6 +1,7 @@
 package io.rondo.jobmaster.client.protocol;
 
 import io.rondo.base.text.Json;
+import io.rondo.engine.planned.position.Position;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -10,7 +11,10 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 
-/** The {@code _SUCCESS} file of an output: JSON with the job, its counters, and each file's length and checksum. */
+/**
+ * The list that the {@code _SUCCESS} file of an output can hold: JSON with the job, its counters, and each file's length
+ * and checksum. Outside buckets the file ends empty, as Hadoop's is, unless the job asks for the list or writes a position.
+ */
 public final class SuccessFile {
     public static final String NAME = "_SUCCESS";
 
@@ -80,6 +84,14 @@ public final class SuccessFile {
     /** Whether a file that begins with {@code start} was written for this submission. */
     public static boolean isOf(String submission, String start) {
         return start.contains(submissionField(submission));
+    }
+
+    /**
+     * Whether a file of this name makes its output a position or a list of loads, which is read by way of its list. The
+     * output's own name would not do: whoever settles a lost job may not know that.
+     */
+    public static boolean needsList(String file) {
+        return file.startsWith(Position.FILE);
     }
 
     private static String submissionField(String submission) {
