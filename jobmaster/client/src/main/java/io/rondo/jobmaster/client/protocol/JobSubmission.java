@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -145,12 +146,23 @@ public record JobSubmission(
 
     /** The same submission with as much of its stages' descriptions and its sinks' names as fits, since they are only shown. */
     public JobSubmission fitted() {
+        // Packed inputs need a finalised feature level, so only a job that could not run otherwise gets them.
+        return shortened()
+                .or(() -> with(
+                                user,
+                                submitterSerial,
+                                stages.stream().map(StageSpec::packing).toList(),
+                                features)
+                        .shortened())
+                .orElseGet(() -> withSteps(0));
+    }
+
+    private Optional<JobSubmission> shortened() {
         return Stream.concat(
                         DESCRIBED_STEPS.stream().map(this::withSteps),
                         SHOWN_CHARACTERS.stream().map(this::abridged))
                 .filter(cut -> Wire.of(JobSubmission.class).encode(cut).length <= MAX_BYTES - MASTER_BYTES)
-                .findFirst()
-                .orElseGet(() -> withSteps(0));
+                .findFirst();
     }
 
     private JobSubmission abridged(int characters) {
@@ -169,10 +181,7 @@ public record JobSubmission(
                                 : output)
                         .toList(),
                 settings,
-                stages.stream()
-                        .map(stage -> new StageSpec(
-                                stage.number(), "", stage.tasks(), stage.reads(), stage.awaits(), stage.writes()))
-                        .toList(),
+                stages.stream().map(StageSpec::bare).toList(),
                 submitterSerial,
                 features);
     }

@@ -10,25 +10,61 @@ import java.util.Optional;
  *
  * @param number see {@link StageKind}
  * @param steps the names of its steps, for display: {@code read, map, fold}
- * @param reads the stages of whose map outputs each task fetches a partition; it may start before they are complete
- * @param awaits the stages that must be complete before a task starts: planning stages, and those whose map outputs
+ * @param listedReads the stages of whose map outputs each task fetches a partition; it may start before they are complete
+ * @param listedAwaits the stages that must be complete before a task starts: planning stages, and those whose map outputs
  *     each task may fetch as a whole
  * @param writes whether its tasks may write to the job's outputs, and so end with a manifest
  * @param description empty if the client made none, or the submission had no room for it
+ * @param packed takes the place of both lists if the submission had no room for them
  */
 public record StageSpec(
         int number,
         String steps,
         int tasks,
-        List<Integer> reads,
-        List<Integer> awaits,
+        List<Integer> listedReads,
+        List<Integer> listedAwaits,
         boolean writes,
-        Optional<StageDescription> description) {
+        Optional<StageDescription> description,
+        Optional<PackedInputs> packed) {
     public static final int MAX_STAGES = JobLimits.MAX_STAGES;
+
+    public StageSpec(
+            int number,
+            String steps,
+            int tasks,
+            List<Integer> reads,
+            List<Integer> awaits,
+            boolean writes,
+            Optional<StageDescription> description) {
+        this(number, steps, tasks, reads, awaits, writes, description, Optional.empty());
+    }
 
     /** A stage without a description. */
     public StageSpec(int number, String steps, int tasks, List<Integer> reads, List<Integer> awaits, boolean writes) {
         this(number, steps, tasks, reads, awaits, writes, Optional.empty());
+    }
+
+    /** The stages that it reads, whether they are listed or packed. */
+    public List<Integer> reads() {
+        return packed.isPresent() ? PackedInputs.unpack(packed.get().reads()) : listedReads;
+    }
+
+    /** The same for those that it awaits. */
+    public List<Integer> awaits() {
+        return packed.isPresent() ? PackedInputs.unpack(packed.get().awaits()) : listedAwaits;
+    }
+
+    /** The same stage in fewer bytes, if it has many inputs. */
+    StageSpec packing() {
+        PackedInputs inputs = new PackedInputs(PackedInputs.pack(reads()), PackedInputs.pack(awaits()));
+        return inputs.isShorterThan(listedReads.size() + listedAwaits.size())
+                ? new StageSpec(number, steps, tasks, List.of(), List.of(), writes, description, Optional.of(inputs))
+                : this;
+    }
+
+    /** The same stage without anything that is only shown. */
+    StageSpec bare() {
+        return new StageSpec(number, "", tasks, listedReads, listedAwaits, writes, Optional.empty(), packed);
     }
 
     public StageKind kind() {
@@ -54,7 +90,7 @@ public record StageSpec(
 
     /** The same stage, whose tasks end with a manifest. */
     public StageSpec writing() {
-        return new StageSpec(number, steps, tasks, reads, awaits, true, description);
+        return new StageSpec(number, steps, tasks, listedReads, listedAwaits, true, description, packed);
     }
 
     /** The same stage with at most this many steps in its description, or without one for 0. */
@@ -63,10 +99,11 @@ public record StageSpec(
                 number,
                 steps,
                 tasks,
-                reads,
-                awaits,
+                listedReads,
+                listedAwaits,
                 writes,
-                max == 0 ? Optional.empty() : description.map(all -> all.limitedTo(max)));
+                max == 0 ? Optional.empty() : description.map(all -> all.limitedTo(max)),
+                packed);
     }
 
     /** The stages of a job with one shuffle, or with none if there are no reduces. */

@@ -6,14 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.wire.Wire;
 import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
+import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -48,6 +52,41 @@ class SubmissionRulesTest {
         assertTrue(refusal(submission(much, OUT)).contains("Most of it is the program's arguments"));
         List<OutputTarget> outputs = Collections.nCopies(500, new OutputTarget("o", "file:/" + "x".repeat(100), false));
         assertTrue(refusal(submission(CODE, outputs)).contains("Most of it is the list of outputs"));
+    }
+
+    /** Each stage reads every other earlier one, and awaits the rest. */
+    private static JobSubmission chain(int stages) {
+        List<StageSpec> specs = new ArrayList<>();
+        for (int i = 0; i < stages; i++) {
+            List<Integer> reads = new ArrayList<>();
+            List<Integer> awaits = new ArrayList<>();
+            for (int earlier = 0; earlier < i; earlier++) {
+                (earlier % 2 == 0 ? reads : awaits).add(specs.get(earlier).number());
+            }
+            int number = i == 0
+                    ? StageKind.MAP.stage()
+                    : i % 2 == 0 ? StageKind.REDUCE.stage(i / 2) : StageKind.PLAN.stage(i / 2);
+            specs.add(new StageSpec(number, "join", 1, reads, awaits, false));
+        }
+        return submission(CODE, OUT).planned(JobLevel.stamp("f"), specs);
+    }
+
+    @Test
+    void theLongestChainOfStagesFitsAndKeepsItsInputs() {
+        JobSubmission chain = chain(StageSpec.MAX_STAGES);
+        Wire<JobSubmission> wire = Wire.of(JobSubmission.class);
+        JobSubmission stored = wire.decode(wire.encode(chain.fitted()));
+        SubmissionRules.check(stored);
+        for (int i = 0; i < StageSpec.MAX_STAGES; i++) {
+            StageSpec given = chain.stages().get(i);
+            assertEquals(
+                    Set.copyOf(given.reads()), Set.copyOf(stored.stages().get(i).reads()));
+            assertEquals(
+                    Set.copyOf(given.awaits()),
+                    Set.copyOf(stored.stages().get(i).awaits()));
+        }
+        assertEquals(9, wire.level(stored));
+        assertEquals(chain(100), chain(100).fitted(), "what fits needs no new level");
     }
 
     @Test
