@@ -98,6 +98,9 @@ final class WorkerAttempt implements AttemptHost {
                 TaskAttempt task = new TaskAttempt(attempt, assigned, job(), this);
                 outputs) {
             try {
+                if (pass.isStarved()) {
+                    services.memory().revokeKeptOutputs(attempt::checkCancelled);
+                }
                 if (id.task() == 0) { // of each stage, since some are skipped
                     checkReplacedInputs();
                 }
@@ -236,7 +239,7 @@ final class WorkerAttempt implements AttemptHost {
         return memory;
     }
 
-    /** A lookup's table may take most of the heap, so its records are not kept in memory as well. */
+    /** A lookup's table may take most of the heap, so its records are not kept in memory as well. Nor are a starved stage's. */
     @Override
     public WorkerMemory.Share outputMemory() {
         if (keptOutputs().isEmpty()) {
@@ -244,7 +247,9 @@ final class WorkerAttempt implements AttemptHost {
         }
         boolean sendsLookup = stage.sends().stream()
                 .anyMatch(shuffle -> graph.plan().steps().get(shuffle.step()).action() instanceof Action.Broadcast);
-        return sendsLookup ? new WorkerMemory(0, 1).open() : services.memory().ofKeptOutputs();
+        return sendsLookup || pass.isStarved()
+                ? new WorkerMemory(0, 1).open()
+                : services.memory().ofKeptOutputs();
     }
 
     private Report planned(byte[] choice) {

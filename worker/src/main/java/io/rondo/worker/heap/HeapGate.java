@@ -145,6 +145,7 @@ public final class HeapGate {
                 if (next.admitted) {
                     next.began = now;
                     next.allowed = next.stage.threads;
+                    next.starved = next.stage.starved;
                     notifyAll();
                 }
             }
@@ -350,6 +351,9 @@ public final class HeapGate {
         /** The stage's limit when the attempt began. */
         private int allowed;
 
+        /** Whether the stage had run out of memory by then. */
+        private boolean starved;
+
         /** The most threads that have run at once while the attempt did, its own included. */
         private int company;
 
@@ -439,14 +443,22 @@ public final class HeapGate {
             }
         }
 
-        /** Says that the attempt has run out of memory. Returns whether the next one will have fewer threads beside it. */
+        /** Whether an earlier attempt of the stage has run out of memory. This one then lets no map output stay in memory. */
+        public boolean isStarved() {
+            synchronized (HeapGate.this) {
+                return starved;
+            }
+        }
+
+        /** Says that the attempt has run out of memory. Returns whether the next one will have fewer threads or outputs beside it. */
         public boolean makeRoom() {
             synchronized (HeapGate.this) {
                 int threads = Math.min(allowed, Math.max(company, 1 + tenant.lentThreads()));
                 if (threads > 1) {
                     stage.threads = Math.min(stage.threads, threads / 2);
                 }
-                return threads > 1;
+                stage.starved = true;
+                return threads > 1 || (!starved && account.keepsOutputs());
             }
         }
 

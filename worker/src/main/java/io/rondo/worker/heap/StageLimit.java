@@ -5,6 +5,9 @@ public final class StageLimit {
     /** The monitor of the {@link HeapGate} guards it. */
     int threads;
 
+    /** Whether an attempt has run out of memory. The same monitor guards it. */
+    boolean starved;
+
     /** @param threads the most that may run while an attempt of the stage does, its own included */
     public StageLimit(int threads) {
         this.threads = threads;

@@ -256,6 +256,18 @@ class HeapGateTest {
     }
 
     @Test
+    void aTaskThatRunsOutOfMemoryBesideKeptOutputsIsRepeatedOnceWithoutThem() {
+        assertTrue(account.ofKeptOutputs().acquire(MIB));
+        Attempt first = new Attempt(1, stage);
+        assertFalse(first.pass.isStarved());
+        assertTrue(first.pass.makeRoom());
+        first.end();
+        Attempt second = new Attempt(1, stage);
+        assertTrue(second.pass.isStarved());
+        assertFalse(second.pass.makeRoom());
+    }
+
+    @Test
     void lentThreadsStepBackWhenTheCollectorTakesHalfTheTime() {
         Attempt task = new Attempt(1, stage);
         task.idleCores = 7;

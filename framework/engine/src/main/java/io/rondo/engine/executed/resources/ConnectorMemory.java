@@ -1,5 +1,7 @@
 package io.rondo.engine.executed.resources;
 
+import java.util.concurrent.atomic.AtomicLong;
+
 /** Lets a connector or a format, which has no context, charge an index or a buffer to the attempt on whose thread it is called. */
 public final class ConnectorMemory implements AutoCloseable {
     private static final ThreadLocal<ConnectorMemory> CURRENT = new ThreadLocal<>();
@@ -36,7 +38,8 @@ public final class ConnectorMemory implements AutoCloseable {
             return () -> {};
         }
         memory.share.need(bytes);
-        return () -> memory.share.releaseNeeded(bytes);
+        AtomicLong held = new AtomicLong(bytes); // a writer may be closed twice
+        return () -> memory.share.releaseNeeded(held.getAndSet(0));
     }
 
     @Override

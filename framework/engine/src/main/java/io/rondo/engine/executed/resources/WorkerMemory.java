@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Shares a worker's memory for data among its attempts. Half of it is guaranteed, in equal parts for each slot, to the
@@ -93,6 +94,31 @@ public final class WorkerMemory {
         return keptOutputs;
     }
 
+    /** Whether any of these outputs take memory. */
+    public synchronized boolean keepsOutputs() {
+        return keptOutputs.taken > 0;
+    }
+
+    /**
+     * Moves them to files, for a task that has run out of memory.
+     *
+     * @param progress is called after each output
+     */
+    public void revokeKeptOutputs(Runnable progress) {
+        while (revoke(this::nextKeptOutput)) {
+            progress.run();
+        }
+    }
+
+    private synchronized Revocable nextKeptOutput() {
+        Revocable output = revocables.keySet().stream()
+                .filter(data -> keptOutputs.equals(revocables.get(data)))
+                .findFirst()
+                .orElse(null);
+        revocables.remove(output);
+        return output;
+    }
+
     private synchronized boolean isOverdrawn() {
         return Math.min(pinned, used + pinned - total) > total / TOLERATED_PART;
     }
@@ -113,9 +139,9 @@ public final class WorkerMemory {
         return oldest;
     }
 
-    private boolean revokeOldest() {
+    private boolean revoke(Supplier<Revocable> next) {
         synchronized (revoking) {
-            Revocable data = nextToRevoke();
+            Revocable data = next.get();
             if (data != null) {
                 data.revoke();
             }
@@ -146,6 +172,9 @@ public final class WorkerMemory {
         /** Takes memory for a buffer that the attempt must have, even if none is free. */
         public void need(long bytes) {
             synchronized (WorkerMemory.this) {
+                if (closed) {
+                    throw new IllegalStateException("memory was needed after the end of its attempt");
+                }
                 take(bytes);
                 addBuffers(bytes);
             }
@@ -154,9 +183,11 @@ public final class WorkerMemory {
         /** Returns the memory of such a buffer before the attempt ends. */
         public void releaseNeeded(long bytes) {
             synchronized (WorkerMemory.this) {
-                long held = Math.min(bytes, buffers);
-                addBuffers(-held);
-                release(held);
+                if (!closed) {
+                    requireHeld(bytes, buffers);
+                    addBuffers(-bytes);
+                    release(bytes);
+                }
             }
         }
 
@@ -217,7 +248,7 @@ public final class WorkerMemory {
                 pin.holders += ownPins.add(key) ? 1 : 0;
                 resize(pin, bytes);
             }
-            while (isOverdrawn() && revokeOldest()) {
+            while (isOverdrawn() && revoke(WorkerMemory.this::nextToRevoke)) {
                 progress.run();
             }
         }
@@ -241,15 +272,25 @@ public final class WorkerMemory {
             }
         }
 
-        /** Returns memory, borrowed memory first. */
+        private static void requireHeld(long released, long held) {
+            if (released < 0 || released > held) {
+                throw new IllegalStateException(released + " bytes were released, but only " + held + " were taken");
+            }
+        }
+
+        /** Returns memory, borrowed memory first. A closed share has returned all, so it ignores a thread that comes late. */
         public void release(long bytes) {
             synchronized (WorkerMemory.this) {
+                if (closed) {
+                    return;
+                }
+                requireHeld(bytes, taken);
                 long back = Math.min(bytes, borrowed);
                 borrowed -= back;
                 free += back;
                 own += bytes - back;
-                used -= Math.min(bytes, taken);
-                taken -= Math.min(bytes, taken);
+                used -= bytes;
+                taken -= bytes;
             }
         }
 

@@ -2,7 +2,9 @@ package io.rondo.engine.executed.resources;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +46,55 @@ class WorkerMemoryTest {
         first.close();
         first.close();
         assertFalse(first.acquire(1), "the share is closed");
+    }
+
+    @Test
+    void noMoreIsReleasedThanWasTaken() {
+        WorkerMemory.Share share = memory.open();
+        share.acquire(100);
+        share.need(10);
+        assertThrows(IllegalStateException.class, () -> share.release(111));
+        assertThrows(IllegalStateException.class, () -> share.release(-1));
+        assertThrows(IllegalStateException.class, () -> share.releaseNeeded(11));
+        assertEquals(550 - 110, takeAll(share));
+    }
+
+    @Test
+    void aClosedShareTakesNothingAndHasNothingToRelease() {
+        WorkerMemory.Share share = memory.open();
+        share.need(100);
+        share.close();
+        share.release(100);
+        share.releaseNeeded(100);
+        assertThrows(IllegalStateException.class, () -> share.need(1));
+        assertEquals(550, takeAll(memory.open()));
+    }
+
+    @Test
+    void aConnectorReleasesItsBufferOnce() {
+        WorkerMemory.Share share = memory.open();
+        ConnectorMemory connectors = ConnectorMemory.use(share, () -> {});
+        try (connectors) {
+            ConnectorMemory.reserve(50);
+            Runnable release = ConnectorMemory.reserve(100);
+            release.run();
+            release.run();
+        }
+        assertEquals(500, takeAll(share));
+    }
+
+    @Test
+    void keptOutputsAreRevokedWithoutOtherData() {
+        WorkerMemory.Share running = memory.open();
+        running.register(() -> fail("it is no kept output"));
+        WorkerMemory.Share kept = memory.ofKeptOutputs();
+        for (int bytes : List.of(50, 70)) {
+            assertTrue(kept.acquire(bytes));
+            kept.register(() -> kept.release(bytes));
+        }
+        assertTrue(memory.keepsOutputs());
+        memory.revokeKeptOutputs(() -> {});
+        assertFalse(memory.keepsOutputs());
     }
 
     @Test
