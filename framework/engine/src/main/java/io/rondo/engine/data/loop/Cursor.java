@@ -31,6 +31,8 @@ public final class Cursor {
     public Origins origins;
     public int row;
 
+    private long largestRecord;
+
     /** @param single tells the task's position while no batch is worked on */
     public Cursor(Origins single) {
         this.single = single;
@@ -44,6 +46,16 @@ public final class Cursor {
     /** Says that no batch is worked on. */
     public void leave() {
         origins = single;
+    }
+
+    /** Notes the size of a record that may be unusually large, in case memory runs out. */
+    public void sawRecord(long bytes) {
+        largestRecord = Math.max(largestRecord, bytes);
+    }
+
+    /** The most bytes that were noted. */
+    public long largestRecord() {
+        return largestRecord;
     }
 
     public Object place() {

@@ -8,6 +8,7 @@ public abstract class PairLoop {
     RowGetter first;
     RowGetter second;
     RowSetter results;
+    BatchEnd end;
 
     public static PairLoop of(
             Function2<Object, Object, Object> function, RowGetter first, RowGetter second, RowSetter results) {
@@ -19,17 +20,28 @@ public abstract class PairLoop {
         return loop;
     }
 
-    /** The arrays name the two arguments and the result of each call. */
-    public abstract void run(int[] firstRows, int[] secondRows, int[] rows, int count, Cursor cursor) throws Exception;
+    /** @param batchEnd null to take all rows, as at first */
+    public final PairLoop until(BatchEnd batchEnd) {
+        end = batchEnd;
+        return this;
+    }
+
+    /** The arrays name the two arguments and the result of each call. Returns what {@link MapLoop#run} does. */
+    public abstract boolean run(int[] firstRows, int[] secondRows, int[] rows, int count, Cursor cursor)
+            throws Exception;
 
     static final class Template extends PairLoop {
         @Override
-        public void run(int[] firstRows, int[] secondRows, int[] rows, int count, Cursor cursor) throws Exception {
+        public boolean run(int[] firstRows, int[] secondRows, int[] rows, int count, Cursor cursor) throws Exception {
             for (int i = 0; i < count; i++) {
                 int row = rows[i];
                 cursor.row = row;
                 results.set(row, function.apply(first.get(firstRows[i]), second.get(secondRows[i])));
+                if (end != null && end.isAfter(row)) {
+                    return true;
+                }
             }
+            return false;
         }
     }
 }

@@ -48,7 +48,7 @@ final class AsofSender implements BatchOperator {
         this.normalised = new KeysFromColumns(
                 context.shuffle().format(context.plan()).keys(), List.of(in.keys(), times, Shape.of(Boolean.class)));
         Arrays.fill(side[0].numbers, left ? 1 : 0);
-        BatchOperator timing = context.loops().keyBy(time.function(), in.values(), times, this::send);
+        BatchOperator timing = context.loops().keyBy(time.function(), in.values(), times, false, this::send);
         // Rows may share one large object, whose bytes each of them then gets.
         this.inParts = new BatchSizer(in.values())
                 .around(new Column[0], () -> values, sent -> {}, weighing -> batch -> {

@@ -86,6 +86,11 @@ record Batch(int[] rows, int count, Columns keys, Columns values, Cursor.Origins
         return new Batch(some, howMany, keys, values, origins);
     }
 
+    /** A range of its list of rows. */
+    Batch part(int from, int to) {
+        return withRows(from == 0 ? rows : Arrays.copyOfRange(rows, from, to), to - from);
+    }
+
     Batch withKeys(Column[] others) {
         return new Batch(rows, count, Columns.of(others), values, origins);
     }

@@ -3,7 +3,6 @@ package io.rondo.engine.executed.operator;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.table.Schema;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -14,6 +13,9 @@ import java.util.function.UnaryOperator;
  */
 final class BatchSizer {
     static final long BATCH_BYTES = 4 << 20;
+    /** Ends a batch at once. It is above the aim, so that it ends only one whose records are larger than those of the last. */
+    static final long MAX_BYTES = 2 * BATCH_BYTES;
+
     private static final int GROWTH = 8;
     private static final int SAMPLES = 8;
 
@@ -72,7 +74,7 @@ final class BatchSizer {
             batch.load();
             for (int from = 0, to; from < batch.count(); from = to) {
                 to = Math.min(batch.count(), from + rows);
-                sized.accept(batch.withRows(Arrays.copyOfRange(batch.rows(), from, to), to - from));
+                sized.accept(batch.part(from, to));
             }
         };
     }

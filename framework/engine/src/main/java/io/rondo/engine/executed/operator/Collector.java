@@ -18,9 +18,6 @@ import io.rondo.plan.bytes.ByteOutput;
 final class Collector extends ObjectOperator implements ColumnEmitter.Rows, Cursor.Origins {
     private static final int PACKED_BYTES = 64 << 10;
 
-    /** Above what the sizer aims at, so that it ends only a batch whose records are larger than those of the last. */
-    private static final long MAX_BYTES = 2 * BatchSizer.BATCH_BYTES;
-
     private final BatchHost host;
     private final Cursor cursor;
     private final Results keys;
@@ -111,7 +108,9 @@ final class Collector extends ObjectOperator implements ColumnEmitter.Rows, Curs
         offsets[count] = cursor.offset();
         positions[count] = cursor.position();
         bytes += weights.of(count);
-        if (++count >= sizer.rows() || bytes > MAX_BYTES || (packed != null && packed.position > PACKED_BYTES)) {
+        if (++count >= sizer.rows()
+                || bytes > BatchSizer.MAX_BYTES
+                || (packed != null && packed.position > PACKED_BYTES)) {
             flush();
         }
         busy = false;
@@ -141,6 +140,8 @@ final class Collector extends ObjectOperator implements ColumnEmitter.Rows, Curs
             host.progress();
             if (count > 0) {
                 rows += count;
+                cursor.sawRecord(
+                        Math.max(weights.longest(count - 1), packed == null ? 0 : columns[0].length(count - 1)));
                 sizer.saw(columns, Column.ALL_ROWS, count);
                 next.accept(new Batch(
                         Column.ALL_ROWS,

@@ -18,7 +18,7 @@ import java.util.Arrays;
  */
 final class FoldReceiver extends ChunkReceiver {
     /** How often the table is weighed at least, while chunks of its own size arrive. */
-    private static final int WEIGHINGS = 4;
+    static final int WEIGHINGS = 4;
 
     private final Shape keys;
 

@@ -3,6 +3,7 @@ package io.rondo.engine.executed.operator;
 import io.rondo.api.Aggregated;
 import io.rondo.api.Function2;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.loop.BatchEnd;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.MapLoop;
 import io.rondo.engine.data.loop.PairLoop;
@@ -26,8 +27,8 @@ final class FoldResults implements BatchOperator {
     private final FoldedRows.Parts finished;
     private final Results results;
 
-    /** Takes the keys as values. Null if the result is that of the only part. */
-    private final Computation combination;
+    /** Null if the result is that of the only part. */
+    private final BatchOperator combination;
 
     private record Part(RowGetter states, MapLoop finish, Results results) {}
 
@@ -45,23 +46,28 @@ final class FoldResults implements BatchOperator {
         }
         this.finished = new FoldedRows.Parts(types);
         Function2<Object, Object[], Object> result = columnar.result().orElse(null);
-        this.combination = result == null
-                ? null
-                : PassingColumns.around(
-                        result instanceof Columnar.ByName named ? named.function() : null,
-                        List.of(layout.keys(), Shape.of(Aggregated.class)),
-                        layout.values(),
-                        results,
-                        (keys, setter) -> combining(result, keys, setter));
+        this.combination = result == null ? null : combination(result, layout.keys());
+    }
+
+    private BatchOperator combination(Function2<Object, Object[], Object> result, Shape keys) {
+        ResultBudget budget = new ResultBudget(results, cursor);
+        Computation ofKeys = PassingColumns.around(
+                result instanceof Columnar.ByName named ? named.function() : null,
+                List.of(keys, Shape.of(Aggregated.class)),
+                results,
+                (read, stored) -> combining(result, read, stored.setter(), budget.endOf(stored)));
+        return budget.around(batch -> batch.withValues(ofKeys.of(batch.withKeysAsValues())), next);
     }
 
     /** Calls the function that makes a result with these components of the keys. */
-    private BatchOperator combining(Function2<Object, Object[], Object> result, Shape keys, RowSetter setter) {
+    private BatchOperator combining(
+            Function2<Object, Object[], Object> result, Shape keys, RowSetter setter, BatchEnd end) {
         RowGetter getter = keys.getter();
-        PairLoop loop = PairLoop.of((key, all) -> result.apply(key, (Object[]) all), getter, finished, setter);
+        PairLoop loop = PairLoop.of((key, all) -> result.apply(key, (Object[]) all), getter, finished, setter)
+                .until(end);
         return batch -> {
             getter.bind(Column.asObjects(batch.values(keys), batch.rows(), batch.count()));
-            loop.run(batch.rows(), batch.rows(), batch.rows(), batch.count(), cursor);
+            loop.run(batch.rows(), batch.rows(), batch.rows(), batch.count(), batch.enter(cursor));
         };
     }
 
@@ -75,7 +81,10 @@ final class FoldResults implements BatchOperator {
                 finished.bind(i, part.results.columns());
             }
         }
-        next.accept(batch.withValues(
-                combination == null ? Batch.Columns.of(results.columns()) : combination.of(batch.withKeysAsValues())));
+        if (combination == null) {
+            next.accept(batch.withValues(results.columns()));
+        } else {
+            combination.accept(batch);
+        }
     }
 }

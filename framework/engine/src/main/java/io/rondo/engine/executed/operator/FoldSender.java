@@ -13,6 +13,7 @@ import io.rondo.engine.executed.table.FoldTable;
 import io.rondo.engine.executed.table.GroupTable;
 import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.executed.table.TextKeys;
+import io.rondo.engine.executed.table.Texts;
 import io.rondo.engine.planned.physical.Fold;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.recorded.aggregate.Columnar;
@@ -43,6 +44,8 @@ final class FoldSender implements BatchOperator {
     /** A partial result is encoded and then put into a chunk, each time in an array with room to grow. */
     private static final int COPIES = 4;
 
+    private static final int SHORT_BATCH = Column.BATCH_ROWS / 8;
+
     private final Fold fold;
     private final GroupTable table;
     /** Merges a batch whose groups have been found. */
@@ -69,6 +72,7 @@ final class FoldSender implements BatchOperator {
     private long runs;
     private long offered;
     private long emitted;
+    private long unweighed;
 
     /** The most bytes of values that a partial result has kept, or a size that needs no reservation. */
     private long largest = Spills.MIN_BYTES;
@@ -93,6 +97,7 @@ final class FoldSender implements BatchOperator {
             this.merge = batch -> {
                 for (int part = 0; part < feeds.size(); part++) {
                     Column[] values = feeds.get(part).values.of(batch);
+                    noteLongTexts(values, batch);
                     states.merge(part, values, batch.rows(), batch.count(), batch.enter(host.cursor()));
                 }
             };
@@ -106,6 +111,16 @@ final class FoldSender implements BatchOperator {
                 : null;
         this.groups = new FoldedRows(table);
         host.reserve(maxBytes);
+    }
+
+    /** A few long texts may fill the table before it would weigh its states again. They make a batch short, or else end it. */
+    private void noteLongTexts(Column[] values, Batch batch) {
+        int count = batch.count();
+        unweighed += Texts.bytesOfLong(values, batch.rows(), count > SHORT_BATCH ? count - 1 : 0, count);
+        if (unweighed > maxBytes / FoldReceiver.WEIGHINGS) {
+            table.weighAgain();
+            unweighed = 0;
+        }
     }
 
     private interface Values {
@@ -146,7 +161,7 @@ final class FoldSender implements BatchOperator {
 
     /** The ranks take the place of the keys, which have found their groups. */
     private BatchOperator ranking(Columnar.Ranking ranking) {
-        return new NarrowSteps(host.cursor()).keyBy(ranking.rank(), fold.values(), ranking.ranks(), ranked -> {
+        return new NarrowSteps(host.cursor()).keyBy(ranking.rank(), fold.values(), ranking.ranks(), false, ranked -> {
             Column[] states = Schema.concat(ranked.keysInAnyForm(ranking.ranks()), ranked.values(fold.values()));
             if (passingKeys == null) {
                 table.mergeStates(states, ranked.rows(), ranked.count(), ranked.enter(host.cursor()));

@@ -4,16 +4,18 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.PairLoop;
 import io.rondo.engine.data.loop.RowGetter;
-import io.rondo.engine.data.loop.RowSetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.operator.NarrowSteps.Results;
 import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.JoinTable;
+import io.rondo.engine.executed.table.Schema;
+import io.rondo.engine.executed.table.Texts;
 import io.rondo.engine.planned.analysis.CopiedComponents;
 import io.rondo.engine.planned.physical.JoinLayout;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JoinType;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -53,6 +55,12 @@ final class JoinProbe implements BatchOperator {
     private final int[] unmatched = new int[Column.BATCH_ROWS];
     private final Pairs pairs;
     private final BatchSizer sizer;
+    private final ResultBudget budget;
+    private final Schema ofResults;
+
+    /** Whether the results have components of any size besides texts and byte arrays. */
+    private final boolean nested;
+
     private JoinTable table;
     private JoinType type;
 
@@ -61,10 +69,15 @@ final class JoinProbe implements BatchOperator {
         this.layout = layout;
         this.host = host;
         this.sizer = new BatchSizer(layout.result().orElseThrow().values());
+        this.ofResults = new Schema(List.of(layout.result().orElseThrow().values()));
+        this.nested = Arrays.stream(ofResults.varying())
+                .mapToObj(ofResults::type)
+                .anyMatch(of -> of.isRecord() || of.isInterface());
         this.leftParameter = join.leftInput();
         this.rightParameter = join.rightInput();
         if (join.type().filters()) {
             results = null;
+            budget = null;
             passing = null;
             pairs = null;
             probe = batch -> filter(batch, next);
@@ -74,6 +87,7 @@ final class JoinProbe implements BatchOperator {
         Shape left = layout.left().values();
         Shape right = layout.right().values();
         results = Results.of(result);
+        budget = new ResultBudget(results, host.cursor());
         passing = PassingColumns.of(
                         join.result(),
                         join.exchanged() ? List.of(right, left) : List.of(left, right),
@@ -97,18 +111,19 @@ final class JoinProbe implements BatchOperator {
         final PairLoop withMatch;
         final PairLoop alone;
 
-        Calls(Shape leftShape, Shape rightShape, RowSetter setter) {
+        Calls(Shape leftShape, Shape rightShape, Results stored) {
             this.leftShape = leftShape;
             left = leftShape.getter();
             right = rightShape.getter();
-            withMatch = loop(right, setter);
-            alone = join.type().keepsLeft() ? loop(Shape.NOTHING.getter(), setter) : null;
+            withMatch = loop(right, stored);
+            alone = join.type().keepsLeft() ? loop(Shape.NOTHING.getter(), stored) : null;
         }
 
-        private PairLoop loop(RowGetter matches, RowSetter setter) {
-            return join.exchanged()
-                    ? PairLoop.of(join.result(), matches, left, setter)
-                    : PairLoop.of(join.result(), left, matches, setter);
+        private PairLoop loop(RowGetter matches, Results stored) {
+            PairLoop loop = join.exchanged()
+                    ? PairLoop.of(join.result(), matches, left, stored.setter())
+                    : PairLoop.of(join.result(), left, matches, stored.setter());
+            return loop.until(budget.endOf(stored));
         }
     }
 
@@ -121,9 +136,9 @@ final class JoinProbe implements BatchOperator {
                 && !(right.isRecord() && right.nullsAmong(table.values()) != null);
         if (passes && withoutCopied == null) {
             withoutCopied =
-                    new Calls(passing.read(leftParameter, left), passing.read(rightParameter, right), passing.setter());
+                    new Calls(passing.read(leftParameter, left), passing.read(rightParameter, right), passing.stored());
         } else if (!passes && whole == null) {
-            whole = new Calls(left, right, results.setter());
+            whole = new Calls(left, right, results);
         }
         calls = passes ? withoutCopied : whole;
         calls.left.bind(kept.values(calls.leftShape));
@@ -194,22 +209,89 @@ final class JoinProbe implements BatchOperator {
         for (int i = 0; i < found.count(); i++) {
             buildRows[i] = table.row(matchedKeys[i]);
         }
-        call(calls.withMatch, matched, buildRows, matched, found.count(), kept);
-        if (kept.count() > found.count()) {
-            call(
-                    calls.alone,
-                    unmatched,
-                    unmatched,
-                    unmatched,
-                    others(kept, found).count(),
-                    kept);
-        }
         if (passes) {
             passing.gather(
                     rightParameter, table.values(), buildRows, matched, found.count(), kept.count() > found.count());
         }
-        next.accept(kept.withValues(
-                passes ? passing.results(leftParameter, kept.values()) : Batch.Columns.of(results.columns())));
+        int alone = kept.count() > found.count() ? others(kept, found).count() : 0;
+        passOn(
+                kept.withValues(
+                        passes ? passing.results(leftParameter, kept.values()) : Batch.Columns.of(results.columns())),
+                new Pending(calls.withMatch, matched, buildRows, matched, found.count()),
+                new Pending(calls.alone, unmatched, unmatched, unmatched, alone),
+                passes && (nested || table.hasLongTexts()),
+                next);
+    }
+
+    /** The calls of one loop that a batch still needs. */
+    private final class Pending {
+        private final PairLoop loop;
+        private int[] leftRows;
+        private int[] rightRows;
+        private int[] rows;
+        private int count;
+
+        Pending(PairLoop loop, int[] leftRows, int[] rightRows, int[] rows, int count) {
+            this.loop = loop;
+            this.leftRows = leftRows;
+            this.rightRows = rightRows;
+            this.rows = rows;
+            this.count = count;
+        }
+
+        /** The first of its rows that has no result. */
+        int nextRow() {
+            return count == 0 ? Column.BATCH_ROWS : rows[0];
+        }
+
+        /** Makes as many results as one batch may have. */
+        void advance(Batch batch) throws Exception {
+            if (count == 0) {
+                return;
+            }
+            budget.begin();
+            call(loop, leftRows, rightRows, rows, count, batch);
+            int taken = budget.taken(rows, count);
+            if (taken < count) {
+                leftRows = Arrays.copyOfRange(leftRows, taken, count);
+                rightRows = Arrays.copyOfRange(rightRows, taken, count);
+                rows = Arrays.copyOfRange(rows, taken, count);
+            }
+            count -= taken;
+        }
+    }
+
+    /**
+     * Computes the results of a batch and passes them on, in parts if they are large.
+     *
+     * @param copiesLarge whether results may share a large component, of which a later step would make a copy for each
+     */
+    private void passOn(Batch batch, Pending withMatch, Pending alone, boolean copiesLarge, BatchOperator next)
+            throws Exception {
+        withMatch.advance(batch);
+        alone.advance(batch);
+        if (withMatch.count + alone.count == 0 && !copiesLarge) {
+            next.accept(batch);
+            return;
+        }
+        RowWeights weights = copiesLarge ? new RowWeights(ofResults, passing.withGathered()) : null;
+        int[] rows = batch.rows();
+        for (int from = 0, to = 0; from < batch.count(); from = to) {
+            Pending first = withMatch.nextRow() < alone.nextRow() ? withMatch : alone;
+            if (first.nextRow() == rows[from]) {
+                first.advance(batch);
+            }
+            int missing = Math.min(withMatch.nextRow(), alone.nextRow());
+            for (long bytes = 0; to < batch.count() && rows[to] < missing && bytes <= BatchSizer.MAX_BYTES; to++) {
+                bytes += copiesLarge ? weights.of(rows[to]) : 0;
+            }
+            if (from == 0 && to < batch.count()) {
+                batch.load();
+            }
+            Batch part = batch.part(from, to);
+            next.accept(part);
+            BatchSizer.forget(results.columns(), part.rows(), part.count());
+        }
     }
 
     private void call(PairLoop loop, int[] leftRows, int[] rightRows, int[] rows, int count, Batch of)
@@ -234,19 +316,23 @@ final class JoinProbe implements BatchOperator {
     private final class Pairs implements Cursor.Origins {
         private final int[] leftRows = new int[Column.BATCH_ROWS];
         private final int[] rightRows = new int[Column.BATCH_ROWS];
-        // The pairs with a match, or those without, and the rows of their results.
-        private final int[] chosenLeft = new int[Column.BATCH_ROWS];
-        private final int[] chosenRight = new int[Column.BATCH_ROWS];
-        private final int[] chosenResults = new int[Column.BATCH_ROWS];
+        private final Chosen withMatch = new Chosen();
+        private final Chosen alone = new Chosen();
 
         private final ColumnBuffer keys = new ColumnBuffer(layout.left().keys().width(), Column.BATCH_ROWS);
         private Batch source;
         private boolean passes;
+        private boolean copiesLarge;
         private int count;
 
         void join(Batch kept, Batch found, boolean copiesPass, BatchOperator next) throws Exception {
             source = kept;
             passes = copiesPass;
+            copiesLarge = passes
+                    && (nested
+                            || table.hasLongTexts()
+                            || Texts.bytesOfLong(kept.values(layout.left().values()), kept.rows(), 0, kept.count())
+                                    > 0);
             for (int i = 0, match = 0; i < kept.count(); i++) {
                 int row = kept.rows()[i];
                 if (match < found.count() && matched[match] == row) {
@@ -281,29 +367,39 @@ final class JoinProbe implements BatchOperator {
                     Batch.Columns.of(keys.columns()),
                     passes ? passing.results(PassingColumns.NONE, null) : Batch.Columns.of(results.columns()),
                     this);
-            int matches = choose(true);
-            call(calls.withMatch, chosenLeft, chosenRight, chosenResults, matches, batch);
+            int matches = withMatch.choose(true);
             if (passes) {
                 passing.gather(
                         leftParameter, source.values(layout.left().values()), leftRows, Column.ALL_ROWS, count, false);
-                passing.gather(rightParameter, table.values(), chosenRight, chosenResults, matches, matches < count);
+                passing.gather(
+                        rightParameter, table.values(), withMatch.right, withMatch.rows, matches, matches < count);
             }
-            if (matches < count) {
-                call(calls.alone, chosenLeft, chosenRight, chosenResults, choose(false), batch);
-            }
+            int others = matches < count ? alone.choose(false) : 0;
             count = 0;
-            next.accept(batch);
+            passOn(
+                    batch,
+                    new Pending(calls.withMatch, withMatch.left, withMatch.right, withMatch.rows, matches),
+                    new Pending(calls.alone, alone.left, alone.right, alone.rows, others),
+                    copiesLarge,
+                    next);
         }
 
-        private int choose(boolean hasMatch) {
-            int chosen = 0;
-            for (int row = 0; row < count; row++) {
-                chosenLeft[chosen] = leftRows[row];
-                chosenRight[chosen] = rightRows[row];
-                chosenResults[chosen] = row;
-                chosen += (rightRows[row] != NO_MATCH) == hasMatch ? 1 : 0;
+        /** The pairs with a match, or those without, and the rows of their results. */
+        private final class Chosen {
+            final int[] left = new int[Column.BATCH_ROWS];
+            final int[] right = new int[Column.BATCH_ROWS];
+            final int[] rows = new int[Column.BATCH_ROWS];
+
+            int choose(boolean hasMatch) {
+                int chosen = 0;
+                for (int row = 0; row < count; row++) {
+                    left[chosen] = leftRows[row];
+                    right[chosen] = rightRows[row];
+                    rows[chosen] = row;
+                    chosen += (rightRows[row] != NO_MATCH) == hasMatch ? 1 : 0;
+                }
+                return chosen;
             }
-            return chosen;
         }
 
         @Override

@@ -5,6 +5,7 @@ import io.rondo.api.Function1;
 import io.rondo.api.Function2;
 import io.rondo.api.Mapper;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.loop.BatchEnd;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.FilterLoop;
 import io.rondo.engine.data.loop.MapLoop;
@@ -28,13 +29,14 @@ record NarrowSteps(Cursor cursor, LentCalls lent) {
         this(cursor, null);
     }
 
-    private void run(Batch batch, RowGetter keys, RowGetter values, LentCalls.Loop loop, LentCalls.Results results)
+    private void run(
+            Batch batch, RowGetter keys, RowGetter values, LentCalls.Loop loop, LentCalls.Results results, BatchEnd end)
             throws Exception {
         batch.enter(cursor);
         if (lent == null) {
             loop.run(batch.rows(), batch.count());
         } else {
-            lent.run(batch, keys, values, loop, results);
+            lent.run(batch, keys, values, loop, results, end);
         }
     }
 
@@ -60,11 +62,15 @@ record NarrowSteps(Cursor cursor, LentCalls lent) {
     }
 
     /** Columns for a batch of results, with their setter. */
-    record Results(Column[] columns, RowSetter setter) {
+    record Results(Shape shape, Column[] columns, RowSetter setter) {
         static Results of(Shape shape) {
-            Results results = new Results(shape.allocate(Column.BATCH_ROWS), shape.setter());
-            results.setter.bind(results.columns, Column.BATCH_ROWS);
-            return results;
+            return in(shape.allocate(Column.BATCH_ROWS), shape);
+        }
+
+        static Results in(Column[] columns, Shape shape) {
+            RowSetter setter = shape.setter();
+            setter.bind(columns, Column.BATCH_ROWS);
+            return new Results(shape, columns, setter);
         }
     }
 
@@ -78,12 +84,15 @@ record NarrowSteps(Cursor cursor, LentCalls lent) {
         RowGetter getter = read.getter();
         FilterLoop loop = FilterLoop.of(test, getter, stops);
         Kept kept = new Kept();
-        LentCalls.Loop compiled = (rows, count) -> kept.addPassing(loop, rows, count, cursor);
+        LentCalls.Loop compiled = (rows, count) -> {
+            kept.addPassing(loop, rows, count, cursor);
+            return false;
+        };
         return batch -> {
             getter.bind(batch.values(read));
             kept.count = 0;
             try {
-                run(batch, null, getter, compiled, kept);
+                run(batch, null, getter, compiled, kept, null);
             } catch (Exception | Error e) {
                 repeatWithWholeRow(test, values, batch);
                 throw e;
@@ -108,38 +117,55 @@ record NarrowSteps(Cursor cursor, LentCalls lent) {
     }
 
     BatchOperator keyBy(Function1<Object, Object> function, Shape values, Shape keys, BatchOperator next) {
+        return keyBy(function, values, keys, true, next);
+    }
+
+    /** @param cuts whether a batch of large keys may go on in parts */
+    BatchOperator keyBy(
+            Function1<Object, Object> function, Shape values, Shape keys, boolean cuts, BatchOperator next) {
         Argument argument = Argument.of(function, values);
         // Only a setter gives all NaNs the same bits, as keys need them.
         boolean asIs = argument.resultsAsColumn() == keys && keys.type() != Double.class && keys.type() != Float.class;
         if (asIs) {
             return batch -> next.accept(batch.withKeys(argument.results(batch, cursor)));
         }
-        Computation computation = computation(function, argument.shape(), keys, Results.of(keys));
-        return batch -> next.accept(
-                batch.withKeys(batch.withValues(computation.of(batch)).values(keys)));
+        Results results = Results.of(keys);
+        ResultBudget budget = cuts ? new ResultBudget(results, cursor) : null;
+        Computation computation = computation(function, argument.shape(), results, budget);
+        ResultBudget.Step keying =
+                batch -> batch.withKeys(batch.withValues(computation.of(batch)).values(keys));
+        return cuts ? budget.around(keying, next) : batch -> next.accept(keying.of(batch));
     }
 
     BatchOperator map(Function1<Object, Object> function, Shape values, Shape mapped, BatchOperator next) {
         Results results = Results.of(mapped);
-        Computation computation = computation(function, values, mapped, results);
-        return new BatchSizer(mapped)
-                .around(results.columns, next, sized -> batch -> sized.accept(batch.withValues(computation.of(batch))));
+        ResultBudget budget = new ResultBudget(results, cursor);
+        Computation computation = computation(function, values, results, budget);
+        return budget.around(batch -> batch.withValues(computation.of(batch)), next);
     }
 
-    /** The components that the function only copies pass it by. */
-    private Computation computation(Function1<Object, Object> function, Shape values, Shape shape, Results results) {
+    /**
+     * The components that the function only copies pass it by.
+     *
+     * @param budget null to take each batch whole
+     */
+    private Computation computation(
+            Function1<Object, Object> function, Shape values, Results results, ResultBudget budget) {
         return PassingColumns.around(
-                function, List.of(values), shape, results, (read, setter) -> apply(function, read, setter));
+                function,
+                List.of(values),
+                results,
+                (read, stored) -> apply(function, read, stored.setter, budget == null ? null : budget.endOf(stored)));
     }
 
-    private BatchOperator apply(Function1<Object, Object> function, Shape values, RowSetter results) {
+    private BatchOperator apply(Function1<Object, Object> function, Shape values, RowSetter results, BatchEnd end) {
         Shape read = readUnlessThrown(function, values);
         RowGetter getter = read.getter();
-        MapLoop loop = MapLoop.of(function, getter, results);
+        MapLoop loop = MapLoop.of(function, getter, results).until(end);
         return batch -> {
             getter.bind(batch.values(read));
             try {
-                run(batch, null, getter, (rows, count) -> loop.run(rows, count, cursor), results::set);
+                run(batch, null, getter, (rows, count) -> loop.run(rows, count, cursor), results::set, end);
             } catch (Exception | Error e) {
                 repeatWithWholeRow(function, values, batch);
                 throw e;
@@ -151,13 +177,22 @@ record NarrowSteps(Cursor cursor, LentCalls lent) {
         RowGetter keys = in.keys().getter();
         RowGetter values = in.values().getter();
         Results results = Results.of(mapped);
-        PairLoop loop = PairLoop.of(function, keys, values, results.setter);
-        return new BatchSizer(mapped).around(results.columns, next, sized -> batch -> {
+        ResultBudget budget = new ResultBudget(results, cursor);
+        BatchEnd end = budget.endOf(results);
+        PairLoop loop = PairLoop.of(function, keys, values, results.setter).until(end);
+        ResultBudget.Step mapping = batch -> {
             keys.bind(batch.keys(in.keys()));
             values.bind(batch.values(in.values()));
-            run(batch, keys, values, (rows, count) -> loop.run(rows, rows, rows, count, cursor), results.setter::set);
-            sized.accept(batch.withValues(results.columns));
-        });
+            run(
+                    batch,
+                    keys,
+                    values,
+                    (rows, count) -> loop.run(rows, rows, rows, count, cursor),
+                    results.setter::set,
+                    end);
+            return batch.withValues(results.columns);
+        };
+        return budget.around(mapping, next);
     }
 
     /** Gives single records to a mapper. */

@@ -2,7 +2,6 @@ package io.rondo.engine.executed.operator;
 
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
-import io.rondo.engine.data.loop.RowSetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.operator.NarrowSteps.Results;
 import io.rondo.engine.executed.table.FoldTable;
@@ -26,16 +25,15 @@ final class PassingColumns {
     private final CopiedComponents copied;
     private final Shape result;
     private final Column[] computed;
-    private final RowSetter setter;
+    private final Results stored;
     private final Column[] gathered;
 
     private PassingColumns(CopiedComponents copied, Shape result, Column[] computed) {
         this.copied = copied;
         this.result = result;
         this.computed = computed;
-        this.setter = result.with(copied.computed()).setter();
+        this.stored = Results.in(computed, result.with(copied.computed()));
         this.gathered = new Column[computed.length];
-        setter.bind(computed, Column.BATCH_ROWS);
     }
 
     /**
@@ -67,20 +65,16 @@ final class PassingColumns {
      * @param calls makes the loop that calls the function with some components of the values, and stores its results
      */
     static Computation around(
-            Object function,
-            List<Shape> arguments,
-            Shape shape,
-            Results results,
-            BiFunction<Shape, RowSetter, BatchOperator> calls) {
+            Object function, List<Shape> arguments, Results results, BiFunction<Shape, Results, BatchOperator> calls) {
         Shape values = arguments.get(0);
-        BatchOperator whole = calls.apply(values, results.setter());
+        BatchOperator whole = calls.apply(values, results);
         PassingColumns passing = function == null
                 ? null
-                : of(function, arguments, shape, CopiedComponents.NONE, results.columns())
+                : of(function, arguments, results.shape(), CopiedComponents.NONE, results.columns())
                         .orElse(null);
         BatchOperator rest = passing == null || passing.copied.isAll()
                 ? batch -> {}
-                : calls.apply(passing.read(0, values), passing.setter);
+                : calls.apply(passing.read(0, values), passing.stored);
         return batch -> {
             boolean passes = passing != null && !mayHaveNull(batch, values);
             (passes ? rest : whole).accept(batch);
@@ -105,8 +99,9 @@ final class PassingColumns {
         return all;
     }
 
-    RowSetter setter() {
-        return setter;
+    /** The components that the function computes. */
+    Results stored() {
+        return stored;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.rondo.engine.executed.operator;
 
 import io.rondo.api.Function2;
+import io.rondo.engine.data.loop.BatchEnd;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.PairLoop;
 import io.rondo.engine.data.loop.RowGetter;
@@ -28,18 +29,18 @@ record RowResults(
     BatchOperator toColumns(Shape shape, BatchOperator next) {
         Shape read = Argument.readBy(List.of(new Form.Reader(function, 0)), values);
         NarrowSteps.Results results = NarrowSteps.Results.of(shape);
-        Computation computation =
-                PassingColumns.around(function, List.of(read, Shape.of(Object.class)), shape, results, this::loop);
-        return new BatchSizer(shape)
-                .around(
-                        results.columns(),
-                        next,
-                        sized -> batch -> sized.accept(batch.withValues(computation.of(batch))));
+        ResultBudget budget = new ResultBudget(results, cursor);
+        Computation computation = PassingColumns.around(
+                function,
+                List.of(read, Shape.of(Object.class)),
+                results,
+                (some, stored) -> loop(some, stored.setter(), budget.endOf(stored)));
+        return budget.around(batch -> batch.withValues(computation.of(batch)), next);
     }
 
-    private BatchOperator loop(Shape read, RowSetter results) {
+    private BatchOperator loop(Shape read, RowSetter results, BatchEnd end) {
         RowGetter getter = read.getter();
-        PairLoop loop = PairLoop.of(function, getter, found, results);
+        PairLoop loop = PairLoop.of(function, getter, found, results).until(end);
         return batch -> {
             getter.bind(batch.values(read));
             try {

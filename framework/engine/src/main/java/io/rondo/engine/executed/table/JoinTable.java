@@ -15,6 +15,7 @@ public final class JoinTable {
     private final Column[] values;
     private final KeyIndex index;
     private final long bytes;
+    private final boolean hasLongTexts;
 
     /** The rows, in the order of their keys' numbers. */
     private final int[] rows;
@@ -32,6 +33,7 @@ public final class JoinTable {
                 ? valueShape.allocate(0)
                 : Arrays.copyOfRange(buffer.columns, keys.length, buffer.columns.length);
         this.bytes = buffer.allocated() + buffer.objectBytes() + (long) ROW_OVERHEAD * buffer.size();
+        this.hasLongTexts = Texts.bytesOfLong(values, null, 0, buffer.size()) > 0;
         int[] keyed = new int[buffer.size()];
         int count = 0;
         Column nulls = keyShape.nullsAmong(keys);
@@ -67,6 +69,11 @@ public final class JoinTable {
     /** Estimates the memory that the table takes. */
     public long bytes() {
         return bytes;
+    }
+
+    /** Whether a value has a text or a byte array of which a batch should not get a thousand copies. */
+    public boolean hasLongTexts() {
+        return hasLongTexts;
     }
 
     public Column[] values() {

@@ -1,6 +1,7 @@
 package io.rondo.engine.executed.table;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.plan.bytes.ByteOutput;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -12,6 +13,9 @@ public final class Texts {
 
     /** A text of up to this length is copied as four words, and the next text overwrites what is too much. */
     private static final int SHORT = 4 * Long.BYTES;
+
+    /** A full batch of texts up to this length takes no more than a few megabytes. */
+    private static final int LONG = 8 << 10;
 
     /** So many texts are first brought into the cache together, and are still in its first level when they are copied. */
     private static final int READ_AHEAD = 64;
@@ -66,6 +70,35 @@ public final class Texts {
             sum += bytes[Math.min(bytes.length - 1, texts.start(rows[i]) & Integer.MAX_VALUE)];
         }
         keep(sum);
+    }
+
+    /**
+     * The length of all long texts and byte arrays in a part of a list of rows. Some columns may be missing.
+     *
+     * @param rows null for the list of all rows
+     */
+    public static long bytesOfLong(Column[] columns, int[] rows, int from, int to) {
+        long bytes = 0;
+        for (Column column : columns) {
+            boolean varies = column != null && (column.objects != null || column.compact == Compact.TEXT);
+            for (int i = from; varies && i < to; i++) {
+                int length = length(column, rows == null ? i : rows[i]);
+                bytes += length > LONG ? length : 0;
+            }
+        }
+        return bytes;
+    }
+
+    private static int length(Column column, int row) {
+        if (column.objects == null) {
+            return column.isNull(row) ? 0 : column.length(row);
+        }
+        return length(column.objects[row]);
+    }
+
+    /** That of a string or a byte array, and 0 for anything else. */
+    public static int length(Object value) {
+        return value instanceof String text ? text.length() : value instanceof byte[] array ? array.length : 0;
     }
 
     private static void keep(int sum) {
