@@ -2,7 +2,9 @@ package io.rondo.plan.bytes;
 
 /** A cursor over bytes, from which codecs read. It can be reused for other bytes. */
 public final class ByteInput {
-    public byte[] bytes = new byte[0];
+    private static final byte[] NOTHING = {};
+
+    public byte[] bytes = NOTHING;
     public int position;
     public int limit;
 
@@ -26,6 +28,13 @@ public final class ByteInput {
             if (next >= 0) {
                 return length;
             }
+        }
+    }
+
+    /** Ends the reading, so that it does not keep the array of a large record alive. */
+    public void release() {
+        if (bytes.length > ByteOutput.MAX_KEPT) {
+            reset(NOTHING, 0, 0);
         }
     }
 }

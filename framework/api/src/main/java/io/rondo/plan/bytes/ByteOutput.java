@@ -14,6 +14,11 @@ public class ByteOutput {
     /** Up to 16 bytes are copied with two 8-byte writes if the buffer has room; surplus bytes are overwritten later. */
     private static final int SHORT = 16;
 
+    private static final int LARGE = 1 << 19;
+
+    /** A larger array is not kept for later records. */
+    static final int MAX_KEPT = 4 << 20;
+
     public byte[] bytes;
     public int position;
     public int limit;
@@ -37,12 +42,24 @@ public class ByteOutput {
 
     /** Called if there is not enough room. By default the array grows. */
     protected void overflow(int count) {
-        long wanted = Math.max((long) position + count, Math.min(2L * bytes.length, Integer.MAX_VALUE - 16L));
+        long needed = (long) position + count;
+        // A few bytes often follow a large value, and must not double its array.
+        long roomy = count < LARGE ? 2L * bytes.length : needed + Math.max(LARGE, position / 2);
+        long wanted = Math.max(needed, Math.min(roomy, Integer.MAX_VALUE - 16L));
         if (wanted > Integer.MAX_VALUE - 16L) {
             throw new IllegalStateException("a record of more than 2 GiB");
         }
         bytes = java.util.Arrays.copyOf(bytes, (int) wanted);
         limit = bytes.length;
+    }
+
+    /** Removes all bytes, and lets go of an array that a large record has left. */
+    public final void discard() {
+        position = 0;
+        if (bytes.length > MAX_KEPT) {
+            bytes = new byte[SHORT];
+            limit = bytes.length;
+        }
     }
 
     public final void writeByte(int value) {

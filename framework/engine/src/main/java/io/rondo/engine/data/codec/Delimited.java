@@ -71,6 +71,8 @@ public final class Delimited<T> implements Codec<T> {
             return null;
         }
         in.position += length;
-        return (T) Copies.detached(codec.read(part.reset(in.bytes, in.position - length, length)));
+        T value = (T) Copies.detached(codec.read(part.reset(in.bytes, in.position - length, length)));
+        part.release();
+        return value;
     }
 }

@@ -57,6 +57,7 @@ public final class RowCursor<K, V> {
     }
 
     private boolean nextBatch() throws IOException {
+        in.release();
         batch = source.next();
         row = 0;
         count = batch == null ? 0 : batch.count();
@@ -155,6 +156,8 @@ public final class RowCursor<K, V> {
         }
         byte[] own = view(FlatRows.VALUES, new ByteView()).copy();
         row++;
-        return shape.values().read(in.reset(own, 0, own.length));
+        V value = shape.values().read(in.reset(own, 0, own.length));
+        in.release();
+        return value;
     }
 }

@@ -32,7 +32,7 @@ public final class RowSender<K, V> implements Emitter<K, V> {
     private final long maxBytes;
     private final ColumnBuffer batches;
 
-    private final EncodedRecords records = new EncodedRecords(4 * MAX_BYTES);
+    private final EncodedRecords records;
 
     private int[] partitions = new int[Column.BATCH_ROWS];
     private int size;
@@ -49,6 +49,7 @@ public final class RowSender<K, V> implements Emitter<K, V> {
         this.target = target;
         this.maxBytes =
                 Math.max(MIN_BYTES, Math.min(Math.min(allowed, MAX_BYTES), BYTES_PER_PARTITION * shape.partitions()));
+        this.records = new EncodedRecords(4 * maxBytes);
         this.batches = new ColumnBuffer(flat.width(), Column.BATCH_ROWS);
     }
 

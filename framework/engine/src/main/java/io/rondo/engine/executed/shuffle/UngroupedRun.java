@@ -5,6 +5,7 @@ import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.executed.sort.Run;
 import io.rondo.engine.executed.table.FlatRows;
 import java.io.IOException;
+import java.util.Arrays;
 
 /**
  * Gives each record of rows {@linkplain FlatRows#withLists with lists} a row of its own. No bytes are copied, and the
@@ -29,6 +30,7 @@ final class UngroupedRun implements Run {
     @Override
     public int next() throws IOException {
         if (row == rows) {
+            Arrays.fill(batch, null); // the source may want to let go of a large row
             rows = source.next();
             row = 0;
             if (rows == 0 || source.columns()[FlatRows.FURTHER] == null) {

@@ -100,10 +100,12 @@ public final class Chunks {
                 && !(form == Compact.TEXT && mostlyRepeat(column.objects, rows, from, count))
                 && form.convert(column.objects, rows, from, count, Column.ALL_ROWS, emptied(form))) {
             writeCompact(passing.get(form), Column.ALL_ROWS, 0, count);
+            texts.discard();
         } else {
             out.writeByte(VALUES);
             writeObjects(index, column.objects, rows, from, count);
         }
+        out = null; // the caller may let go of a large chunk
     }
 
     static ByteView end(ByteOutput chunk) {
@@ -330,6 +332,10 @@ public final class Chunks {
                 readObjects(i, target.column(i, false).objects, at, count);
             }
         }
+        in.release();
+        if (passing.containsKey(Compact.TEXT)) {
+            emptied(Compact.TEXT); // it points into the chunk
+        }
     }
 
     /** Reads a chunk of {@link FlatRows} without a copy of its texts, and returns its rows. It uses the columns again. */
@@ -345,6 +351,7 @@ public final class Chunks {
                             columns[i] != null ? columns[i] : Column.ofCompact(schema.compact(i), Column.BATCH_ROWS),
                             count);
         }
+        in.release();
         return count;
     }
 

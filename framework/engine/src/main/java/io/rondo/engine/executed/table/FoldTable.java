@@ -290,6 +290,7 @@ public final class FoldTable extends GroupTable {
                 }
             }
         }
+        range.clear();
         rowsInAll = 0;
         weighAgain();
     }

@@ -223,7 +223,9 @@ public final class Schema {
                 withoutCodec.set(column); // records that stay within a stage need none
             }
         }
-        return Math.max(weighEncoded(1, encoded.position), value instanceof Accumulator state ? state.memory() : 0);
+        long bytes = weighEncoded(1, encoded.position);
+        encoded.discard();
+        return Math.max(bytes, value instanceof Accumulator state ? state.memory() : 0);
     }
 
     static long weigh(String text) {

@@ -90,7 +90,9 @@ final class DistinctValues extends KeptValues {
         DistinctValues alone(Object one) {
             encoded.position = 0;
             encode(one);
-            return new DistinctValues(Arrays.copyOf(encoded.bytes, encoded.position), 1);
+            DistinctValues set = new DistinctValues(Arrays.copyOf(encoded.bytes, encoded.position), 1);
+            encoded.discard();
+            return set;
         }
 
         private void encode(Object one) {
@@ -98,6 +100,7 @@ final class DistinctValues extends KeptValues {
             codec.write(one, value);
             encoded.writeLength(value.position);
             encoded.write(value.bytes, 0, value.position);
+            value.discard();
         }
 
         @Override
@@ -112,6 +115,7 @@ final class DistinctValues extends KeptValues {
                     starts[++some] = encoded.position;
                 }
                 add(encoded.bytes, some);
+                encoded.discard();
             }
         }
 
