@@ -40,6 +40,14 @@ import java.util.stream.Stream;
 final class FailureReports {
     private static final int FRAMES = 4;
     private static final int CAUSES = 3;
+    private static final double MIB = 1 << 20;
+
+    /** A record has many copies on its way through a shuffle. */
+    private static final int HEAP_PER_RECORD = 16;
+
+    /** The collector keeps up to this part of a configured heap for itself. */
+    private static final double GROSS_HEAP = 9.0 / 8;
+
     private static final int MAX_SEARCHED_CAUSES = 20;
     private static final int MAX_MESSAGE_CHARS = 2_000;
 
@@ -73,7 +81,7 @@ final class FailureReports {
         if (cause instanceof OutOfMemoryError) {
             kind = ErrorKind.RESOURCE;
             code = ErrorCode.OUT_OF_MEMORY.text();
-            message = outOfMemory();
+            message = outOfMemory(attempt.position().cursor().largestRecord());
         } else if (attempt.cancelled()) { // its code may have made any exception of the interrupt
             kind = ErrorKind.RETRYABLE;
             code = "cancelled";
@@ -185,12 +193,24 @@ final class FailureReports {
                         + " more characters)";
     }
 
-    private String outOfMemory() {
+    private String outOfMemory(long largestRecord) {
+        long heap = Runtime.getRuntime().maxMemory();
+        if (largestRecord > heap / HEAP_PER_RECORD) {
+            return String.format(
+                    Locale.ROOT,
+                    "The task ran out of memory with a record of at least %.1f MiB. The limit for a shuffled record is a sixteenth of the heap: %.1f MiB"
+                            + " of %d MiB. Split such records, or %s. That size needs a heap of %d MiB.",
+                    largestRecord / MIB,
+                    heap / MIB / HEAP_PER_RECORD,
+                    heap >> 20,
+                    memoryAdvice,
+                    (long) Math.ceil(largestRecord / MIB * HEAP_PER_RECORD * GROSS_HEAP));
+        }
         return String.format(
                 Locale.ROOT,
-                "The task ran out of memory: its heap of %d MiB is full. If the job's code keeps records, let it keep"
-                        + " fewer; else %s.",
-                Runtime.getRuntime().maxMemory() >> 20,
+                "The task ran out of memory: its heap of %d MiB is full. A shuffled record may take a sixteenth of it."
+                        + " If the job's code keeps records, let it keep fewer; else %s.",
+                heap >> 20,
                 memoryAdvice);
     }
 

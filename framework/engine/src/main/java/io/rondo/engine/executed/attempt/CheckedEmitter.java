@@ -10,6 +10,7 @@ import io.rondo.engine.data.disk.Interrupts;
 import io.rondo.engine.data.shuffle.EncodedKey;
 import io.rondo.engine.executed.io.RefusedDirectory;
 import io.rondo.engine.executed.resources.AttemptTimer;
+import io.rondo.engine.executed.table.Texts;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.graph.StepTypes;
@@ -121,6 +122,9 @@ public final class CheckedEmitter<K, V> implements Emitter<K, V> {
 
     /** What to report of an exception while a record was written. */
     static Throwable failure(AttemptState attempt, Object key, Object value, Throwable e) {
+        if (e instanceof OutOfMemoryError) {
+            attempt.position().cursor().sawRecord(Math.max(Texts.length(key), Texts.length(value)));
+        }
         return isEngineFailure(e) ? e : notSerialisable(attempt, kind(key), kind(value), e);
     }
 
