@@ -63,7 +63,7 @@ class LargeRecordsTest {
 
     record Page(long id, long group, String text) {
         static Page of(String line) {
-            long id = line.charAt(0) - 'A';
+            long id = (long) line.charAt(0) - 'A';
             return new Page(id, id % GROUPS, line);
         }
     }
