@@ -7,6 +7,7 @@ import io.rondo.base.rpc.grpc.GrpcNetwork;
 import io.rondo.base.security.Secrets;
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.transfer.TcpBulkNetwork;
+import io.rondo.command.Command.UsageException;
 import io.rondo.command.DaemonCommand;
 import io.rondo.command.Printout;
 import io.rondo.command.SettingOptions;
@@ -30,6 +31,7 @@ import org.apache.commons.cli.Options;
 final class ImportAction {
     private static final String WITHOUT = "without";
     private static final String REPLACE = "replace";
+    private static final String ACCEPT = "accept";
 
     private ImportAction() {}
 
@@ -46,11 +48,20 @@ final class ImportAction {
                 .addOption(Option.builder()
                         .longOpt(REPLACE)
                         .desc("with restore or import: gives up the namespace that the store serves now")
+                        .get())
+                .addOption(Option.builder()
+                        .longOpt(ACCEPT)
+                        .hasArg()
+                        .argName("CODE")
+                        .desc("with import: " + NamespaceImport.INCOMPLETE + " goes on although data is gone")
                         .get());
     }
 
     /** @param arguments the file of an export, or none for the storage nodes' copies */
     static Printout run(CommandLine line, List<String> arguments) {
+        if (line.hasOption(ACCEPT) && !line.getOptionValue(ACCEPT).equals(NamespaceImport.INCOMPLETE)) {
+            throw new UsageException("--accept takes only " + NamespaceImport.INCOMPLETE + ".", null);
+        }
         Settings settings = SettingOptions.with(SettingOptions.given(line));
         Set<String> without = line.hasOption(WITHOUT) ? Set.copyOf(List.of(line.getOptionValues(WITHOUT))) : Set.of();
         int quorum = settings.number(SettingKey.WRITE_QUORUM);
@@ -70,7 +81,8 @@ final class ImportAction {
                                 .with("silentNodes", restored.without()));
             }
             long files = new NamespaceImport(coordination, rpc, bulk, quorum, TIMEOUT)
-                    .run(new NamespaceImport.Options(Path.of(arguments.get(0)), without, line.hasOption(REPLACE)));
+                    .run(new NamespaceImport.Options(
+                            Path.of(arguments.get(0)), without, line.hasOption(REPLACE), line.hasOption(ACCEPT)));
             return Printout.done(
                     "The store serves the exported namespace with " + files
                             + " files. bin/ring fsck tells whether all their data is there.",

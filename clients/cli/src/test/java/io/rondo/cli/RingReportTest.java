@@ -94,7 +94,7 @@ class RingReportTest {
     @Test
     void itShowsVersionsDamageLossAndLaggingCopies() {
         SlotTable table = SlotPlanner.plan(SlotTable.EMPTY, nodes(2), 3);
-        NodeHealth troubled = new NodeHealth(1, 1, 61L << 30, 4, 2, "", null, "7.0", 45_000L, 0);
+        NodeHealth troubled = new NodeHealth(1, 1, 61L << 30, 4, 2, "", null, "7.0", 45_000L, 0, List.of());
         List<RingNode> nodes = List.of(
                 new RingNode(table.nodes().get(0), NodeState.UP, 0, 1, troubled),
                 new RingNode(table.nodes().get(1), NodeState.UP, 0, 1, holding(1, 0)));

@@ -35,7 +35,7 @@ final class NamespaceRecovery {
         int quorum = shape.settings().number(SettingKey.WRITE_QUORUM);
         if (shape.export().isPresent()) {
             new NamespaceImport(coordination, rpc, bulk, quorum, TIMEOUT)
-                    .run(new NamespaceImport.Options(shape.export().get(), Set.of(), false));
+                    .run(new NamespaceImport.Options(shape.export().get(), Set.of(), false, true));
             return;
         }
         long deadline = System.nanoTime() + TIMEOUT.toNanos();

@@ -190,6 +190,9 @@ public final class ChunkClient implements AutoCloseable {
                 }
                 return upload.reference();
             }
+            if (failures.size() < upload.owners().size()) {
+                body.addStray(upload.id());
+            }
             if (failures.values().stream().anyMatch(PendingChunk.IdleTimeout.class::isInstance)) {
                 attempt--; // the writer was idle, not a node; happens once, as the body is complete now
             } else if (upload.owners().isEmpty()) {

@@ -1,9 +1,12 @@
 package io.rondo.dfs.chunk;
 
 import io.rondo.base.checksum.Crc32c;
+import io.rondo.dfs.model.ChunkId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -16,8 +19,14 @@ public final class PendingChunk {
     /** Senders are woken once for this many blocks. */
     private static final int BLOCKS_PER_WAKE = 4;
 
+    /** So that one request can name them all. Earlier ones are left to the sweep of orphans. */
+    private static final int MAX_STRAYS = 5_000;
+
     /** Each has the size of a block. Kept for the next chunk. */
     private final List<byte[]> blocks = new ArrayList<>();
+
+    /** Used only by the thread that adds bytes. Kept for the next chunk. */
+    private final Deque<ChunkId> strays = new ArrayDeque<>();
 
     private ChunkChecksums sums = new ChunkChecksums();
     /** Used only by the thread that adds bytes. */
@@ -115,6 +124,19 @@ public final class PendingChunk {
             ended = true;
             notifyAll();
         }
+    }
+
+    /** Notes a try that too few nodes have stored. */
+    void addStray(ChunkId id) {
+        if (strays.size() == MAX_STRAYS) {
+            strays.removeFirst();
+        }
+        strays.addLast(id);
+    }
+
+    /** The failed tries, also of earlier chunks, that have left a replica on some node. */
+    public List<ChunkId> strays() {
+        return List.copyOf(strays);
     }
 
     /** Stops the senders, so that the chunk is not stored. */

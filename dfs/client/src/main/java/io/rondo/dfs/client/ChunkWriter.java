@@ -3,6 +3,7 @@ package io.rondo.dfs.client;
 import io.rondo.dfs.chunk.ChunkClient;
 import io.rondo.dfs.chunk.ChunkUpload;
 import io.rondo.dfs.chunk.PendingChunk;
+import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.placement.SlotChooser;
 import io.rondo.dfs.placement.SlotTable;
@@ -88,6 +89,11 @@ final class ChunkWriter implements AutoCloseable {
             body.clear(); // before the next step, which may fail
             written.accept(chunk);
         }
+    }
+
+    /** See {@link PendingChunk#strays}. */
+    List<ChunkId> strays() {
+        return body.strays();
     }
 
     /** Abandons the chunk that is not yet acknowledged. */

@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.chunk.ChunkClient;
 import io.rondo.dfs.client.FileStore.StoreOutput;
+import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.PathStatus;
 import io.rondo.dfs.protocol.NamespaceRequest;
@@ -206,18 +207,36 @@ final class ChunkedOutput implements StoreOutput {
                 throw e;
             }
         } finally {
-            abandon();
+            stop();
             if (!ended) { // only one try, since the store may not answer
                 namespace.tryOnce(endOfWriting());
+                discardUnrecorded();
             }
         }
     }
 
-    /** Drops the bytes that are not synced, and tells the leader nothing. */
+    /** Drops the bytes that are not synced, of a file that is gone. */
     void abandon() {
+        stop();
+        discardUnrecorded();
+    }
+
+    private void stop() {
         closed = true;
         openFiles.remove(file);
         buffer.close();
+    }
+
+    /** Frees the space of the chunks that no file has. Otherwise they would be orphans for a day or two. */
+    private void discardUnrecorded() {
+        List<ChunkId> unused = new ArrayList<>(buffer.strays());
+        unrecorded.forEach(chunk -> unused.add(chunk.id()));
+        if (unanswered.isPresent() && unanswered.get().request() instanceof NamespaceRequest.JoinChunks join) {
+            unused.add(join.joined().id());
+        }
+        if (!unused.isEmpty()) {
+            namespace.tryOnce(new NamespaceRequest.DiscardChunks(file.inode(), file.generation(), unused));
+        }
     }
 
     private void end() {

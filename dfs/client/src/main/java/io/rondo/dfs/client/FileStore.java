@@ -76,7 +76,7 @@ public interface FileStore extends AutoCloseable {
     /** Deletes a path. Returns false if it does not exist. */
     boolean delete(String path, boolean recursive);
 
-    /** The space of all live storage nodes, about a second old. {@code used} includes all replicas. */
+    /** The space of all live storage nodes, about a second old. {@code used} includes all replicas, and {@code free} counts each disk once. */
     Space space();
 
     /** In bytes. */

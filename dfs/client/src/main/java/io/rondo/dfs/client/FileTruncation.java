@@ -31,6 +31,7 @@ final class FileTruncation {
         NamespaceReply.File file = allChunks.apply(
                 (NamespaceReply.File) namespace.call(new NamespaceRequest.Append(newRequestId(), path)));
         boolean done = false;
+        List<ChunkRef> tail = List.of();
         try {
             int keep = 0;
             long rest = length;
@@ -40,12 +41,9 @@ final class FileTruncation {
             if (keep == file.chunks().size()) {
                 throw RondoException.user("bad-length", path + " became shorter while it was being truncated.");
             }
+            tail = rest == 0 ? List.of() : List.of(writeBeginning(file, keep, (int) rest));
             namespace.call(new NamespaceRequest.ReplaceTail(
-                    newRequestId(),
-                    file.status().inode(),
-                    file.status().generation(),
-                    keep,
-                    rest == 0 ? List.of() : List.of(writeBeginning(file, keep, (int) rest))));
+                    newRequestId(), file.status().inode(), file.status().generation(), keep, tail));
             done = true;
         } finally {
             if (!done) {
@@ -56,6 +54,8 @@ final class FileTruncation {
                         file.chunks().size(),
                         List.of(),
                         true));
+                tail.forEach(chunk -> namespace.tryOnce(new NamespaceRequest.DiscardChunks(
+                        file.status().inode(), file.status().generation(), List.of(chunk.id()))));
             }
         }
     }

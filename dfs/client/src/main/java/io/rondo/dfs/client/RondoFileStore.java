@@ -174,7 +174,7 @@ public final class RondoFileStore implements FileStore {
         return list(path, true);
     }
 
-    /** Lists a directory as it was at one moment: starts again if the directory changes between two replies. */
+    /** Lists a directory as it was at one moment: starts again if the leader has forgotten that moment. */
     private List<ListedEntry> list(String path, boolean chunks) {
         for (int attempt = 0; attempt < MAX_LISTINGS; attempt++) {
             Optional<List<ListedEntry>> whole = tryList(path, chunks);
@@ -183,16 +183,18 @@ public final class RondoFileStore implements FileStore {
             }
         }
         throw RondoException.retryable(
-                "listing-changed", path + " changed " + MAX_LISTINGS + " times while it was being listed.");
+                "listing-changed",
+                path + " was replaced, or the namespace leader changed, " + MAX_LISTINGS
+                        + " times while it was being listed. List it again.");
     }
 
-    /** Returns empty if the directory changed between two replies. */
+    /** Returns empty if two replies come from different states of the directory. */
     private Optional<List<ListedEntry>> tryList(String path, boolean chunks) {
         List<ListedEntry> found = new ArrayList<>();
         String after = "";
         String version = "";
         while (true) {
-            NamespaceReply reply = namespace.call(new NamespaceRequest.ListDirectory(path, after, chunks));
+            NamespaceReply reply = namespace.call(new NamespaceRequest.ListDirectory(path, after, chunks, version));
             if (reply instanceof NamespaceReply.Sealed sealed) {
                 return Optional.of(entries(sealed).list(path));
             }
@@ -286,15 +288,8 @@ public final class RondoFileStore implements FileStore {
 
     @Override
     public Space space() {
-        long used = 0;
-        long free = 0;
-        for (NamespaceReply.RingNode node :
-                ((NamespaceReply.Ring) namespace.call(new NamespaceRequest.DescribeRing())).nodes()) {
-            boolean lost = node.state() == NamespaceReply.NodeState.LOST;
-            used += lost ? 0 : node.health().bytes();
-            free += lost ? 0 : node.health().freeBytes();
-        }
-        return new Space(used, free);
+        NamespaceReply.Ring ring = (NamespaceReply.Ring) namespace.call(new NamespaceRequest.DescribeRing());
+        return new Space(ring.storedBytes(), ring.freeBytes());
     }
 
     @Override

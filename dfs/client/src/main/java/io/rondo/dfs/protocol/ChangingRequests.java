@@ -22,13 +22,14 @@ public final class ChangingRequests {
             NamespaceRequest.GetTokenKeys.class);
 
     /**
-     * Storage nodes repeat these for ever. The next report corrects a late one, and the leader itself checks which
+     * These may come any number of times. The next report corrects a late one, and the leader itself checks which
      * writers are idle and which chunks are orphans when a copy arrives.
      */
-    private static final Set<Class<?>> PERIODIC = Set.of(
+    private static final Set<Class<?>> REPEATABLE = Set.of(
             NamespaceRequest.NodeReport.class,
             NamespaceRequest.FenceIdleWriters.class,
-            NamespaceRequest.DeleteOrphans.class);
+            NamespaceRequest.DeleteOrphans.class,
+            NamespaceRequest.DiscardChunks.class);
 
     private ChangingRequests() {}
 
@@ -42,6 +43,6 @@ public final class ChangingRequests {
         if (request instanceof NamespaceRequest.SafeMode mode) {
             return mode.to() != NamespaceRequest.Switch.ASK;
         }
-        return request != null && !READS.contains(request.getClass()) && !PERIODIC.contains(request.getClass());
+        return request != null && !READS.contains(request.getClass()) && !REPEATABLE.contains(request.getClass());
     }
 }

@@ -6,8 +6,11 @@ import io.rondo.dfs.model.PathStatus;
 import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.placement.SlotMoves;
 import io.rondo.dfs.placement.SlotTable;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Replies of the namespace leader. */
 public sealed interface NamespaceReply
@@ -33,7 +36,7 @@ public sealed interface NamespaceReply
 
     /**
      * @param more whether there are more children after these
-     * @param version changes if a child is added or removed between two replies
+     * @param version the same for two replies only if they come from the same set of children
      */
     record Listing(List<File> entries, boolean more, String version) implements NamespaceReply {}
 
@@ -90,6 +93,7 @@ public sealed interface NamespaceReply
      * @param replication how many replicas each chunk should have; the table has fewer if there are too few nodes
      * @param lostChunks the chunks of files of which no node has a whole replica; null until this leader has counted
      * @param dissenters the ids of the nodes whose reports contradict the journal
+     * @param deleting whether a node that reports has delete orders to carry out
      */
     record Ring(
             String cluster,
@@ -100,7 +104,8 @@ public sealed interface NamespaceReply
             String lostJournal,
             int replication,
             Long lostChunks,
-            List<String> dissenters)
+            List<String> dissenters,
+            boolean deleting)
             implements NamespaceReply {
 
         public Ring(
@@ -122,26 +127,46 @@ public sealed interface NamespaceReply
                 String lostJournal,
                 int replication,
                 Long lostChunks) {
-            this(cluster, table, nodes, lastMoves, skipped, lostJournal, replication, lostChunks, List.of());
+            this(cluster, table, nodes, lastMoves, skipped, lostJournal, replication, lostChunks, List.of(), false);
         }
 
         public boolean hasLostChunks() {
             return lostChunks != null && lostChunks > 0;
         }
 
+        /** The size of all replicas on the nodes that are not lost. */
+        public long storedBytes() {
+            return healthOfLive().mapToLong(NamespaceRequest.NodeHealth::bytes).sum();
+        }
+
+        /** The free space of those nodes. A disk that several share counts once. */
+        public long freeBytes() {
+            Map<String, Long> disks = new HashMap<>();
+            healthOfLive()
+                    .flatMap(health -> health.disks().stream())
+                    .forEach(disk -> disks.merge(disk.id(), disk.freeBytes(), Math::min));
+            long unnamed = healthOfLive()
+                    .filter(health -> health.disks().isEmpty())
+                    .mapToLong(NamespaceRequest.NodeHealth::freeBytes)
+                    .sum();
+            return unnamed + disks.values().stream().mapToLong(Long::longValue).sum();
+        }
+
+        private Stream<NamespaceRequest.NodeHealth> healthOfLive() {
+            return nodes.stream().filter(node -> node.state() != NodeState.LOST).map(RingNode::health);
+        }
+
         /** The replicas that their owners have yet to copy. */
         public long missingReplicas() {
-            return nodes.stream()
-                    .filter(node -> node.state() != NodeState.LOST)
-                    .mapToLong(node -> node.health().missing())
+            return healthOfLive()
+                    .mapToLong(NamespaceRequest.NodeHealth::missing)
                     .sum();
         }
 
         /** The replicas that are yet to be mended. */
         public long damagedReplicas() {
-            return nodes.stream()
-                    .filter(node -> node.state() != NodeState.LOST)
-                    .mapToLong(node -> node.health().damaged())
+            return healthOfLive()
+                    .mapToLong(NamespaceRequest.NodeHealth::damaged)
                     .sum();
         }
 

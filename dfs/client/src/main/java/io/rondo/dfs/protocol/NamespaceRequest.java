@@ -62,7 +62,8 @@ public sealed interface NamespaceRequest
                 NamespaceRequest.AsJob,
                 NamespaceRequest.GetWriteToken,
                 NamespaceRequest.GetTokenKeys,
-                NamespaceRequest.SetReplication {
+                NamespaceRequest.SetReplication,
+                NamespaceRequest.DiscardChunks {
     record Stat(String path) implements NamespaceRequest {}
 
     /**
@@ -71,8 +72,17 @@ public sealed interface NamespaceRequest
      *
      * @param after the last name of the previous reply; empty for the first one
      * @param chunks whether to return the files' chunks
+     * @param version that of the previous reply, to go on in the directory as it was then; empty for the present one
      */
-    record ListDirectory(String path, String after, boolean chunks) implements NamespaceRequest {}
+    record ListDirectory(String path, String after, boolean chunks, String version) implements NamespaceRequest {
+        public ListDirectory {
+            version = version == null ? "" : version;
+        }
+
+        public ListDirectory(String path, String after, boolean chunks) {
+            this(path, after, chunks, "");
+        }
+    }
 
     /** Returns a file with its chunks. */
     record Open(String path) implements NamespaceRequest {}
@@ -264,6 +274,7 @@ public sealed interface NamespaceRequest
      * @param version of Rondo; empty until the node has reported
      * @param copyLagMillis the time since its copy of the namespace was last current; null if it keeps no copy
      * @param inventory changes when the node may have lost chunks
+     * @param disks those of the volumes that have not failed, each once; empty if the node does not tell
      */
     record NodeHealth(
             long chunks,
@@ -275,7 +286,8 @@ public sealed interface NamespaceRequest
             Double load,
             String version,
             Long copyLagMillis,
-            long inventory) {
+            long inventory,
+            List<Disk> disks) {
         /** A copy is brought up to date every second, and lags if that has failed for this long. */
         public static final long MAX_COPY_LAG_MILLIS = 10_000;
 
@@ -284,13 +296,21 @@ public sealed interface NamespaceRequest
         }
 
         public NodeHealth(long chunks, long bytes, long freeBytes, long missing, long damaged, String volumeFailures) {
-            this(chunks, bytes, freeBytes, missing, damaged, volumeFailures, null, "", null, 0);
+            this(chunks, bytes, freeBytes, missing, damaged, volumeFailures, null, "", null, 0, List.of());
         }
 
         public boolean copyLags() {
             return copyLagMillis != null && copyLagMillis > MAX_COPY_LAG_MILLIS;
         }
     }
+
+    /**
+     * A file system on which a node has a volume.
+     *
+     * @param id the same for all nodes that share it, and for no others
+     * @param full whether the node keeps all that is free in reserve, and so puts no chunk there
+     */
+    record Disk(String id, long freeBytes, long sizeBytes, boolean full) {}
 
     /** Returns the state of all storage nodes. */
     record DescribeRing() implements NamespaceRequest {}
@@ -476,4 +496,11 @@ public sealed interface NamespaceRequest
     /** Sets how many replicas each chunk should have. The nodes' settings do not count from then on. */
     @Since(6)
     record SetReplication(int replication) implements NamespaceRequest {}
+
+    /**
+     * Deletes the chunks that the writer of a generation has stored in vain, once it can record no more. Chunks that the
+     * namespace leader knows as live stay, so the writer may name those whose request had no answer.
+     */
+    @Since(9)
+    record DiscardChunks(long inode, long generation, List<ChunkId> chunks) implements NamespaceRequest, OfWriter {}
 }

@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.PagedSnapshot;
+import io.rondo.base.log.Warnings;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.transfer.BulkNetwork;
@@ -43,6 +44,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
@@ -51,6 +53,9 @@ import java.util.stream.Collectors;
  * leader continues from the export. Until the last step only epochs change, so an interrupted import can be repeated.
  */
 public final class NamespaceImport {
+    /** The code of the refusal of an export whose data is gone. */
+    public static final String INCOMPLETE = "export-incomplete";
+
     /** The timeout for a node's answer, which needs a look at the names of all its chunks. */
     private static final Duration NODE_TIMEOUT = Duration.ofMinutes(5);
     /** The time for a namespace leader to be elected, or to report why it cannot lead. */
@@ -80,8 +85,9 @@ public final class NamespaceImport {
     /**
      * @param without ids of nodes that are gone for good
      * @param replace whether a namespace that is being served may be replaced
+     * @param incomplete whether files of the export may have lost their data
      */
-    public record Options(Path file, Set<String> without, boolean replace) {
+    public record Options(Path file, Set<String> without, boolean replace, boolean incomplete) {
         public Options {
             without = Set.copyOf(without);
         }
@@ -112,18 +118,44 @@ public final class NamespaceImport {
     long run(Options options, Duration election) {
         ExportedNamespace exported = read(options.file());
         exported.dropEarlierExports();
-        install(
-                exported,
-                options.without(),
-                options.replace(),
-                election,
-                () -> exported.takeSnapshot(NamespaceExport.nameSnapshot(), System.currentTimeMillis()));
+        install(exported, options.without(), options.replace(), election, nodes -> {
+            requireData(exported, nodes, options);
+            exported.takeSnapshot(NamespaceExport.nameSnapshot(), System.currentTimeMillis());
+        });
         return exported.files();
     }
 
-    /** @param lastChange made to the namespace just before it is stored */
+    /** Otherwise the import would give up files that can be read for files that cannot. */
+    private void requireData(ExportedNamespace exported, List<NodeInfo> nodes, Options options) {
+        // An export that was made a moment ago may have doomed chunks that the nodes still have.
+        long end = System.nanoTime() + 2 * REPORTS_NANOS;
+        while (options.replace()
+                && System.nanoTime() - end < 0
+                && servedRing().filter(NamespaceReply.Ring::deleting).isPresent()) {
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+        SlotTable table = exported.table();
+        Optional<String> missing;
+        try (ChunkClient chunks = new ChunkClient(new SlotTableCache(known -> table), bulk, quorum)) {
+            missing = MissingData.of(exported, asked -> absent(asked, nodes), chunks::readAll);
+        }
+        if (missing.isPresent() && !options.incomplete()) {
+            throw RondoException.user(
+                    INCOMPLETE,
+                    missing.get() + " The store keeps the data of its latest export only. Import that one, or run"
+                            + " bin/ring restore if ZooKeeper's data is lost. To import this one with files that cannot"
+                            + " be read, add --accept " + INCOMPLETE + ". Nothing was changed.");
+        }
+        missing.ifPresent(what -> Warnings.give(what + " bin/ring fsck names the files that cannot be read."));
+    }
+
+    /** @param lastStep gets the nodes that answer, and may change the namespace or refuse it before anything is stored */
     void install(
-            ExportedNamespace exported, Set<String> without, boolean replace, Duration election, Runnable lastChange) {
+            ExportedNamespace exported,
+            Set<String> without,
+            boolean replace,
+            Duration election,
+            Consumer<List<NodeInfo>> lastStep) {
         Map<String, StorageReply.HighWaterMarks> marks = highWaterMarks(exported, without);
         Optional<String> emptyStore = emptyStoreOtherThan(exported.cluster());
         marks.forEach((node, nodeMarks) -> {
@@ -133,12 +165,14 @@ public final class NamespaceImport {
         });
         requireAll(exported.table().nodes(), marks.keySet(), without);
         List<NodeInfo> nodes = BootstrapSlotTables.nodes(coordination);
+        List<NodeInfo> answering =
+                nodes.stream().filter(node -> marks.containsKey(node.id())).toList();
         exported.continueAbove(
                 highest(marks, StorageReply.HighWaterMarks::inode),
                 highest(marks, StorageReply.HighWaterMarks::order),
                 highest(marks, StorageReply.HighWaterMarks::journaled),
-                nodes.stream().filter(node -> marks.containsKey(node.id())).toList());
-        lastChange.run();
+                answering);
+        lastStep.accept(answering);
         List<Address> addresses =
                 nodes.stream().map(node -> Address.parse(node.rpc())).toList();
         if (emptyStore.isPresent()) {
@@ -374,8 +408,12 @@ public final class NamespaceImport {
 
     /** Whether there is a chunk that no node has. A busy node may fail to send a chunk in time, and still has it. */
     private boolean isAnyLost(List<ChunkId> chunks) {
+        return !absent(chunks, BootstrapSlotTables.nodes(coordination)).isEmpty();
+    }
+
+    private Set<ChunkId> absent(List<ChunkId> chunks, List<NodeInfo> nodes) {
         Set<ChunkId> missing = new HashSet<>(chunks);
-        for (NodeInfo node : BootstrapSlotTables.nodes(coordination)) {
+        for (NodeInfo node : nodes) {
             StorageReply.ChunksPresent reply = (StorageReply.ChunksPresent) rpc.client(Address.parse(node.rpc()))
                     .await(StorageProtocol.CALL, new StorageRequest.HasChunks(chunks), NODE_TIMEOUT);
             for (int i = 0; i < reply.present().length; i++) {
@@ -384,7 +422,7 @@ public final class NamespaceImport {
                 }
             }
         }
-        return !missing.isEmpty();
+        return missing;
     }
 
     /** Discards nothing: the sweep of orphans removes what is not needed. */

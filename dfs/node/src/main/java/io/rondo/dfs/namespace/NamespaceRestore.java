@@ -117,7 +117,7 @@ public final class NamespaceRestore {
                     if (!replace) {
                         requireCurrent(newest);
                     }
-                    importer.install(namespace, silent, replace, NamespaceImport.TIMEOUT, () -> {});
+                    importer.install(namespace, silent, replace, NamespaceImport.TIMEOUT, answering -> {});
                     return new Restored(
                             namespace.files(),
                             Instant.ofEpochMilli(newest.end().time()),

@@ -8,6 +8,7 @@ import io.rondo.base.lifecycle.HostLoad;
 import io.rondo.base.lifecycle.RepeatedTask;
 import io.rondo.base.log.StateLog;
 import io.rondo.base.metrics.LastContact;
+import io.rondo.base.rpc.Address;
 import io.rondo.base.time.Clock;
 import io.rondo.base.wire.Release;
 import io.rondo.coordination.Membership.Member;
@@ -25,6 +26,7 @@ import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -155,6 +157,8 @@ final class NodeReporter implements AutoCloseable {
         CopySegment.Mark copied = copy.end().orElse(new CopySegment.Mark("", 0, 0, 0));
         String cluster = checkpoint.cluster().isEmpty() ? copied.cluster() : checkpoint.cluster();
         boolean joined = !cluster.isEmpty();
+        List<NamespaceRequest.Disk> space =
+                store.disks(Address.parse(member.rpc()).host());
         return new NamespaceRequest.NodeReport(
                 node,
                 joined ? cluster : proposedCluster,
@@ -165,14 +169,17 @@ final class NodeReporter implements AutoCloseable {
                 new NamespaceRequest.NodeHealth(
                         store.chunks(),
                         store.bytes(),
-                        store.freeBytes(),
+                        space.stream()
+                                .mapToLong(NamespaceRequest.Disk::freeBytes)
+                                .sum(),
                         repairer.missing(),
                         store.damaged(),
                         failed,
                         HostLoad.perProcessor(),
                         Release.VERSION,
                         settings.isScratch() ? null : copy.lagMillis(),
-                        scanner.inventory()),
+                        scanner.inventory(),
+                        space),
                 1 - healthyShare,
                 checkpoint.promisedEpoch(),
                 checkpoint.journaled(),

@@ -207,9 +207,12 @@ class NamespaceImportTest {
     }
 
     private long importFile(boolean replace, String... without) {
+        return importFile(new NamespaceImport.Options(file, Set.of(without), replace, false));
+    }
+
+    private long importFile(NamespaceImport.Options options) {
         try (Coordination session = service.connect()) {
-            return new NamespaceImport(session, rpc, bulk, 1, Duration.ZERO)
-                    .run(new NamespaceImport.Options(file, Set.of(without), replace), ELECTION);
+            return new NamespaceImport(session, rpc, bulk, 1, Duration.ZERO).run(options, ELECTION);
         }
     }
 
@@ -294,6 +297,24 @@ class NamespaceImportTest {
         assertThere("/removed-later");
         assertThere("/d/.snapshot/s/in-a-snapshot");
         assertEquals(1, snapshotsOfRoot().size(), "the first export's is gone with its data");
+    }
+
+    @Test
+    void anExportWhoseDataIsGoneIsImportedOnlyIfThatIsAccepted() throws Exception {
+        write("/stays");
+        write("/gone");
+        export(file);
+        store.delete("/gone", false);
+        write("/later");
+        export(directory.resolve("later.export"));
+
+        RondoException refused = assertThrows(RondoException.class, () -> importFile(true));
+
+        assertEquals("export-incomplete", refused.code());
+        assertTrue(refused.getMessage().contains("1 chunk of the export, such as data of /gone."), refused::getMessage);
+        assertThere("/later");
+        assertEquals(2, importFile(new NamespaceImport.Options(file, Set.of(), true, true)));
+        assertThere("/stays");
     }
 
     private boolean isThere(ChunkRef chunk) {

@@ -31,11 +31,27 @@ final class SingleNode implements AutoCloseable {
     }
 
     SingleNode(Path directory, DiskOperations disk, MemoryService service) {
+        this(directory, disk, service, 0);
+    }
+
+    SingleNode(Path directory, DiskOperations disk, MemoryService service, long reserveBytes) {
         session = service.connect();
         Address bind = new Address(Address.IN_PROCESS, 0);
         RepairSettings repair = new RepairSettings(Duration.ofSeconds(10), 1 << 20, 1 << 20);
         StorageNodeSettings settings = new StorageNodeSettings(
-                List.of(directory), disk, bind, bind.host(), "rack", 1, 1, 1, 0, false, TIMEOUT, Duration.ZERO, repair);
+                List.of(directory),
+                disk,
+                bind,
+                bind.host(),
+                "rack",
+                1,
+                1,
+                1,
+                reserveBytes,
+                false,
+                TIMEOUT,
+                Duration.ZERO,
+                repair);
         node = StorageNode.start(settings, rpc, bulk, session);
         files = RondoFileStore.connect(List.of(node.address()), rpc, bulk, new StoreSettings(1, 1, 1 << 20, TIMEOUT));
     }

@@ -1,9 +1,13 @@
 package io.rondo.dfs.namespace.core;
 
 import io.rondo.base.leader.SnapshotPages;
+import io.rondo.dfs.model.ChunkRef;
+import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.placement.SlotTable;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 
@@ -15,6 +19,8 @@ import java.util.Map;
 public final class ExportedNamespace {
     /** More numbers than records can have taken that no answering node has heard of. */
     private static final long GAP = 1L << 30;
+
+    private static final String IN_SNAPSHOT = "a file in a snapshot";
 
     private final NamespaceCore core;
     private final NamespaceState state;
@@ -32,6 +38,37 @@ public final class ExportedNamespace {
     /** The number of files, without those in snapshots. */
     public long files() {
         return state.tree.root().totals().files();
+    }
+
+    /** Takes what a path of the namespace needs. */
+    public interface Contents {
+        void file(String path, List<ChunkRef> chunks);
+
+        void sealedDirectory(String path, List<ChunkRef> manifest);
+    }
+
+    /** Visits the users' files, and what only their snapshots hold. Call it after {@link #dropEarlierExports}. */
+    public void visit(Contents contents) {
+        Deque<Map.Entry<String, Inode>> open = new ArrayDeque<>(List.of(Map.entry("", state.tree.root())));
+        while (!open.isEmpty()) {
+            String path = open.peek().getKey();
+            Inode inode = open.pop().getValue();
+            if (inode instanceof FileInode file) {
+                contents.file(path, file.chunks());
+            } else if (inode instanceof SealedDirectory sealed) {
+                contents.sealedDirectory(path, sealed.manifest());
+            } else if (inode instanceof DirectoryInode directory && !path.equals(StorePath.ENGINE_DIRECTORY)) {
+                directory.children().forEach(child -> open.push(Map.entry(path + "/" + child.name(), child)));
+            }
+        }
+        state.chunkRetention.retained().forEach(each -> {
+            if (!each.retained().by().isEmpty()) {
+                contents.file(IN_SNAPSHOT, each.retained().chunks());
+                if (!each.retained().manifest().isEmpty()) {
+                    contents.sealedDirectory(IN_SNAPSHOT, each.retained().manifest());
+                }
+            }
+        });
     }
 
     /** The slot table with which the next namespace leader begins. */

@@ -104,6 +104,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
     /** Not a part of the state, like the liveness of nodes. */
     private final LeaderSnapshots snapshots = new LeaderSnapshots();
 
+    private final OpenListings listings;
     private final NamespaceMemory memory;
     private final NodeRules nodes;
     private final PathRules paths;
@@ -138,6 +139,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
         this.epoch = epoch;
         this.state = new NamespaceState(settings);
         this.feed = new JournalFeed(state, level);
+        this.listings = new OpenListings(epoch);
         this.permissions = new Permissions(state.tree, settings.superuser());
         this.trashMillis = settings.trashMillis();
         this.awaitNodes = settings.awaitNodes();
@@ -192,6 +194,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
 
     CommandResult<NamespaceRecord, NamespaceEffect> decide(NamespaceRequest request, long now) {
         RequestCheck.require(request);
+        listings.expire(now);
         try {
             CommandResult<NamespaceRecord, NamespaceEffect> result = handlers.handle(request, now);
             if (!(result.reply() instanceof NamespaceSnapshot)) { // a full namespace can still be exported
@@ -236,7 +239,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
                 .on(Export.class, directorySnapshots::export)
                 .requiring(nodes::requireJournal)
                 .on(Stat.class, (stat, now) -> CommandResult.reply(stat(stat.path())))
-                .on(ListDirectory.class, (list, now) -> CommandResult.reply(list(list)))
+                .on(ListDirectory.class, (list, now) -> CommandResult.reply(list(list, now)))
                 .on(Open.class, (open, now) -> CommandResult.reply(open(open.path())))
                 .on(OpenInode.class, (open, now) -> CommandResult.reply(writers.open(open, level)))
                 .on(IsBeingWritten.class, (ask, now) -> CommandResult.reply(writers.isBeingWritten(ask)))
@@ -247,6 +250,9 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
                         KeepOpen.class,
                         writers::keepOpen) // in safe mode too, which may last longer than a silent writer may
                 .on(DeleteOrphans.class, (delete, now) -> CommandResult.reply(orphans.deleteOrphans(delete)))
+                .on(
+                        NamespaceRequest.DiscardChunks.class,
+                        (discard, now) -> CommandResult.reply(orphans.discard(discard)))
                 .on(DiscardSnapshot.class, (discard, now) -> discard(discard))
                 .on(SetWeight.class, (set, now) -> nodes.setWeight(set))
                 .on(
@@ -379,7 +385,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
         return state.tree.find(StorePath.of(path)).orElseThrow(() -> StorePath.missing(path));
     }
 
-    private NamespaceReply list(ListDirectory list) {
+    private NamespaceReply list(ListDirectory list, long now) {
         NamespaceTree.Location place = found(list.path());
         if (place.inode() instanceof SealedDirectory) {
             return sealed(place);
@@ -387,8 +393,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
         if (place.inode() instanceof FileInode file) {
             return new NamespaceReply.Listing(List.of(entry(file, place.path(), list.chunks())), false, "");
         }
-        DirectoryInode directory = (DirectoryInode) place.inode();
-        String version = epoch + "." + directory.number() + "." + directory.changes();
+        DirectoryInode directory = listings.directoryFor(list, (DirectoryInode) place.inode());
         String above = place.path().equals("/") ? "/" : place.path() + "/";
         List<NamespaceReply.File> entries = new ArrayList<>();
         int[] size = new int[1];
@@ -402,7 +407,10 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
             }
             return !more[0];
         });
-        return new NamespaceReply.Listing(entries, more[0], version);
+        if (more[0]) {
+            listings.keep(list.path(), directory, now);
+        }
+        return new NamespaceReply.Listing(entries, more[0], listings.version(directory));
     }
 
     private static NamespaceReply.File entry(Inode inode, String path, boolean chunks) {
@@ -491,6 +499,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
     public void rollback() {
         state.rollback();
         feed.rolledBack();
+        listings.clear();
     }
 
     @Override

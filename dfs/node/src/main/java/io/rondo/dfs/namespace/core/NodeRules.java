@@ -264,7 +264,11 @@ final class NodeRules {
                 lostJournal(),
                 state.nodes.replication(),
                 lostChunks,
-                List.copyOf(evidence.keySet()));
+                List.copyOf(evidence.keySet()),
+                nodes.stream()
+                        .filter(node -> node.state() == NodeState.UP || node.state() == NodeState.DRAINING)
+                        .anyMatch(
+                                node -> state.deleteOrders.executed(node.node().id()) < state.deleteOrders.next() - 1));
     }
 
     void setLostChunks(long counted) {

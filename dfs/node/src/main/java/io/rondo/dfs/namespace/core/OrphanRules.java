@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Finds orphans by their writer ids: a file, a transaction or a leader's term. Unless it is certain that a writer id is
@@ -90,14 +91,24 @@ final class OrphanRules {
      * these ids, so the search may take its time.
      */
     Object deleteOrphans(NamespaceRequest.DeleteOrphans delete) {
+        return deleteUnlessLive(delete.chunks(), this::mayStillWrite);
+    }
+
+    /** See {@link NamespaceRequest.DiscardChunks}. A later writer of the file records only chunks of its own. */
+    Object discard(NamespaceRequest.DiscardChunks discard) {
+        boolean fenced = state.skipped.isEmpty()
+                && state.tree.has(discard.inode())
+                && state.tree.byNumber(discard.inode()) instanceof FileInode file
+                && file.generation() > discard.generation();
+        return deleteUnlessLive(discard.chunks(), writerId -> !fenced && mayStillWrite(writerId));
+    }
+
+    private NamespaceSearch deleteUnlessLive(List<ChunkId> chunks, Predicate<String> mayRecord) {
         List<String> writerIds =
-                delete.chunks().stream().map(ChunkId::writerId).distinct().toList();
-        LiveChunkSearch search = search(
-                writerIds,
-                delete.chunks(),
-                writerIds.stream().filter(this::mayStillWrite).toList());
-        return (NamespaceSearch)
-                () -> new NamespaceCommand.OrphansSeen(orphans(delete.chunks(), writerIds, search.run(epoch)));
+                chunks.stream().map(ChunkId::writerId).distinct().toList();
+        LiveChunkSearch search =
+                search(writerIds, chunks, writerIds.stream().filter(mayRecord).toList());
+        return () -> new NamespaceCommand.OrphansSeen(orphans(chunks, writerIds, search.run(epoch)));
     }
 
     private static List<ChunkId> orphans(

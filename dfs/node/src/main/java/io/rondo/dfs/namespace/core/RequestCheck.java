@@ -77,6 +77,9 @@ final class RequestCheck {
             require(chunk.isValid(), whole, "writerId, index or slot");
         } else if (whole instanceof NamespaceRequest.AddChunks add) {
             requireOwn(add.chunks(), add.inode(), whole, "chunks");
+        } else if (whole instanceof NamespaceRequest.DiscardChunks discard) {
+            String own = FileInode.writerId(discard.inode());
+            require(discard.chunks().stream().allMatch(chunk -> chunk.writerId().equals(own)), whole, "chunks");
         } else if (whole instanceof NamespaceRequest.ReplaceTail replace) {
             requireOwn(replace.tail(), replace.inode(), whole, "tail");
         } else if (whole instanceof NamespaceRequest.JoinChunks join) {

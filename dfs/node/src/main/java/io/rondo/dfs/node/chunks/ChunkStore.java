@@ -10,6 +10,7 @@ import io.rondo.base.transfer.BulkSource;
 import io.rondo.dfs.chunk.SnapshotWriterId;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.protocol.ChunkRequest;
+import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.dfs.protocol.PeerProtocol;
 import io.rondo.dfs.protocol.SlotDigest;
 import java.io.IOException;
@@ -180,7 +181,7 @@ public final class ChunkStore {
                             + (reserveBytes >> 20)
                             + " MiB are kept in reserve. Make room, or lower rondo.disk-reserve. Removed files"
                             + " keep their space while the trash or a snapshot has them, also that of an export:"
-                            + " see bin/ring snapshots.");
+                            + " see bin/ring snapshots. bin/ring orphans counts what killed writers have left.");
         }
         return best;
     }
@@ -263,9 +264,22 @@ public final class ChunkStore {
         return states;
     }
 
-    /** The free space of all volumes that accept chunks, in bytes. */
-    public long freeBytes() {
-        return volumes.stream().mapToLong(Volume::freeBytes).sum();
+    /**
+     * The disks of the volumes that accept chunks, each once.
+     *
+     * @param host the one in the node's address
+     */
+    public List<NamespaceRequest.Disk> disks(String host) {
+        Map<String, NamespaceRequest.Disk> disks = new TreeMap<>();
+        for (Volume volume : volumes) {
+            long free = volume.freeBytes();
+            if (!volume.hasFailed()) {
+                long size = Math.max(free, volume.root().toFile().getTotalSpace());
+                String id = volume.diskId(host);
+                disks.put(id, new NamespaceRequest.Disk(id, free, size, free < reserveBytes));
+            }
+        }
+        return List.copyOf(disks.values());
     }
 
     /** The volume that has a chunk. With one volume, it is not checked whether it has the chunk. */

@@ -9,10 +9,12 @@ import io.rondo.base.transfer.BulkSource;
 import io.rondo.dfs.chunk.ChunkFile;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.protocol.ChunkRequest;
+import io.rondo.engine.data.disk.Mount;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -63,6 +65,9 @@ final class Volume {
     private volatile String failure;
 
     private final SnapshotReserve reserve;
+
+    /** Empty until it is known. Every thread would find the same value. */
+    private volatile String diskId = "";
 
     /** @param reserveBytes below this free space only leaders' snapshots are accepted */
     Volume(Path root, DiskOperations disk, boolean sync, long reserveBytes, Object lock) {
@@ -159,6 +164,22 @@ final class Volume {
             }
         }
         return 0;
+    }
+
+    /**
+     * Names the file system by the kernel that has mounted it and by its device, since hosts may have the same name. Without
+     * Linux, the node's address stands for the kernel.
+     */
+    String diskId(String host) {
+        if (diskId.isEmpty()) {
+            try {
+                String mount = Mount.of(root).id();
+                diskId = mount.isEmpty() ? host + ":" + Files.getAttribute(root, "unix:dev") : mount;
+            } catch (IOException | UnsupportedOperationException e) {
+                return host + ":" + root;
+            }
+        }
+        return diskId;
     }
 
     SnapshotReserve reserve() {

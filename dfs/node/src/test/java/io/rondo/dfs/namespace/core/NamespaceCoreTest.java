@@ -415,4 +415,45 @@ class NamespaceCoreTest {
         NamespaceCores.replay(replayed, journal);
         assertArrayEquals(NamespaceCores.snapshot(core), NamespaceCores.snapshot(replayed));
     }
+
+    private NamespaceReply.Listing firstOfTwoPages() {
+        for (int i = 10_000; i < 12_500; i++) {
+            ask(create("c" + i, "/wide/f" + i));
+        }
+        return list("");
+    }
+
+    private NamespaceReply.Listing pageAfter(NamespaceReply.Listing first, long now) {
+        String last = first.entries().getLast().status().path().substring("/wide/".length());
+        NamespaceRequest next = new NamespaceRequest.ListDirectory("/wide", last, true, first.version());
+        return (NamespaceReply.Listing) NamespaceCores.ask(core, next, now, journal);
+    }
+
+    @Test
+    void laterPagesShowTheDirectoryAsItWasAtTheFirstUntilTheClientIsGone() {
+        NamespaceReply.Listing first = firstOfTwoPages();
+        ask(create("new", "/wide/g"));
+        ask(new NamespaceRequest.Rename("r", "/wide/f12499", "/wide/a"));
+
+        NamespaceReply.Listing second = pageAfter(first, 4_000);
+
+        assertEquals(first.version(), second.version());
+        assertEquals(500, second.entries().size());
+        assertEquals("/wide/f12499", second.entries().getLast().status().path());
+        assertNotEquals(
+                first.version(),
+                pageAfter(first, 10_000 + OpenListings.MAX_IDLE_MILLIS).version());
+    }
+
+    @Test
+    void aReplacedDirectoryIsNotListedFurther() {
+        NamespaceReply.Listing first = firstOfTwoPages();
+        ask(new NamespaceRequest.Rename("r", "/wide", "/old"));
+        ask(create("new", "/wide/g"));
+
+        NamespaceReply.Listing second = pageAfter(first, 4_000);
+
+        assertNotEquals(first.version(), second.version());
+        assertEquals(1, second.entries().size());
+    }
 }

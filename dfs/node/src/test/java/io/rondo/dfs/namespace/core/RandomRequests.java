@@ -220,7 +220,11 @@ final class RandomRequests {
             case 7 ->
                 new NamespaceRequest.ReplaceTail(
                         request(random), file.inode(), file.generation(), random.nextInt(3), List.of());
-            case 8 -> new NamespaceRequest.KeepOpen(file.inode(), file.generation());
+            case 8 ->
+                from % 2 == 0
+                        ? new NamespaceRequest.KeepOpen(file.inode(), file.generation())
+                        : new NamespaceRequest.DiscardChunks(
+                                file.inode(), file.generation(), List.of(new ChunkId("i" + file.inode(), from, 1, 1)));
             default -> new NamespaceRequest.FenceWriter(file.path(), request(random));
         };
     }

@@ -335,4 +335,32 @@ class WriterRulesTest {
         ChunkRef shorter = new ChunkRef(others.id(), 4, 5);
         refusedAsBadRequest(new NamespaceRequest.ReplaceTail("t", mine, 1, 0, List.of(shorter)));
     }
+
+    /** Returns the chunks that are ordered deleted. */
+    private List<ChunkId> discard(long inode, long generation, ChunkId... chunks) {
+        int before = journal.size();
+        ask(new NamespaceRequest.DiscardChunks(inode, generation, List.of(chunks)));
+        return journal.subList(before, journal.size()).stream()
+                .flatMap(record -> ((NamespaceRecord.OrphansFound) record).chunks().stream())
+                .toList();
+    }
+
+    @Test
+    void aWriterDiscardsOnlyChunksThatNothingHasOrCanGet() {
+        long inode = created("/f");
+        ChunkId recorded = new ChunkId("i" + inode, 0, 1, 1);
+        ChunkId unused = new ChunkId("i" + inode, 1, 1, 1);
+        ask(add(inode, 1, 0, false));
+        assertEquals(List.of(), discard(inode, 1, recorded, unused), "a late request may still record it");
+
+        ask(new NamespaceRequest.Append("a", "/f"));
+        assertEquals(List.of(unused), discard(inode, 1, recorded, unused), "it is fenced");
+
+        ask(new NamespaceRequest.TakeSnapshot("s", "/", "s"));
+        ask(new NamespaceRequest.Delete("d", "/f", false));
+        assertEquals(List.of(unused), discard(inode, 2, recorded, unused), "the snapshot has the other");
+
+        refusedAsBadRequest(new NamespaceRequest.DiscardChunks(inode + 1, 1, List.of(unused)));
+        requireReplay();
+    }
 }
