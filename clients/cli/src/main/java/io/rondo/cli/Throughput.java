@@ -49,10 +49,10 @@ final class Throughput {
         double bytes = grown(status, "rondo." + stage + "-input-bytes") / seconds;
         double records = grown(status, "rondo." + stage + "-input-records") / seconds;
         List<String> closer = new ArrayList<>();
-        if (bytes > 0) {
+        if (bytes >= 0.5e6) {
             closer.add(String.format(Locale.ROOT, "%.0f MB/s", bytes / 1e6));
         }
-        if (records > 0) {
+        if (records >= 0.5) {
             closer.add(amount(records) + " records/s");
         }
         bottleneck(status, stage).ifPresent(closer::add);

@@ -18,11 +18,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Fails attempts that do nothing for too long, like Hadoop's {@code mapreduce.task.timeout}: they neither read nor
+ * Asks attempts for their progress once a second. Fails those that do nothing for too long, like Hadoop's {@code mapreduce.task.timeout}: they neither read nor
  * write a record nor call {@code TaskContext.progress()}. The thread of such an attempt is interrupted.
  */
 final class ProgressTimeout implements AutoCloseable {
     private static final long CHECK_MILLIS = 500;
+    private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Clock clock;
     private final Map<RunningAttempt, Watched> all = new ConcurrentHashMap<>();
@@ -36,12 +37,14 @@ final class ProgressTimeout implements AutoCloseable {
         private final Supplier<String> log;
         private long steps;
         private long since;
+        private long asked;
 
         Watched(Thread thread, Duration limit, Supplier<String> log, long now) {
             this.thread = thread;
             this.limit = limit;
             this.log = log;
             this.since = now;
+            this.asked = now;
         }
     }
 
@@ -58,9 +61,7 @@ final class ProgressTimeout implements AutoCloseable {
      * @param log returns the last lines that the attempt printed
      */
     void enter(RunningAttempt attempt, Duration limit, Supplier<String> log) {
-        if (!limit.isZero()) {
-            all.put(attempt, new Watched(Thread.currentThread(), limit, log, clock.nanos()));
-        }
+        all.put(attempt, new Watched(Thread.currentThread(), limit, log, clock.nanos()));
     }
 
     void leave(RunningAttempt attempt) {
@@ -71,8 +72,12 @@ final class ProgressTimeout implements AutoCloseable {
     void check() {
         long now = clock.nanos();
         all.forEach((attempt, watched) -> {
+            if (now - watched.asked >= REPORT_NANOS) {
+                watched.asked = now;
+                attempt.refreshProgress();
+            }
             long steps = attempt.steps();
-            if (steps != watched.steps || BoundedWait.occupies(watched.thread)) {
+            if (watched.limit.isZero() || steps != watched.steps || BoundedWait.occupies(watched.thread)) {
                 watched.steps = steps;
                 watched.since = now;
             } else if (now - watched.since > watched.limit.toNanos() && all.remove(attempt, watched)) {

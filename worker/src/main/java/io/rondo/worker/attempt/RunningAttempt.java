@@ -6,18 +6,17 @@ import io.rondo.jobmaster.client.protocol.TaskStack;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
  * The state of an attempt from its assignment to its end. It can be cancelled at any time, even before it starts. It
- * reports its progress at most once a second.
+ * reports its progress when {@link ProgressTimeout} asks.
  */
 public final class RunningAttempt extends AttemptState {
-    private static final long REPORT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final AttemptId id;
     private final Consumer<Report> reports;
@@ -31,7 +30,9 @@ public final class RunningAttempt extends AttemptState {
     private volatile Runnable waitingChanged = () -> {};
 
     private Runnable stop;
-    private long lastReport = System.nanoTime();
+
+    /** The last report, of the attempt's thread or of the one that watches it. If they race, the next report corrects it. */
+    private volatile Report.Progress progress;
 
     /**
      * @param reports receives the reports while the attempt runs. The end is returned by the method that runs the
@@ -46,6 +47,7 @@ public final class RunningAttempt extends AttemptState {
         this.killedByHost = killedByHost;
         this.id = id;
         this.reports = reports;
+        this.progress = new Report.Progress(id, 0, Map.of());
     }
 
     public AttemptId id() {
@@ -141,20 +143,34 @@ public final class RunningAttempt extends AttemptState {
         cancel();
     }
 
-    /** Reports the progress to the master, at most once a second. */
-    @Override
-    protected void reportProgress(double fraction, Supplier<Map<String, Long>> counters) {
-        checkCancelled();
-        long now = System.nanoTime();
-        if (now - lastReport >= REPORT_INTERVAL_NANOS) {
-            lastReport = now;
-            reports.accept(measured(new Report.Progress(id, Math.max(0, Math.min(1, fraction)), counters.get())));
+    /** Has the progress reported, by the attempt's thread or else as an estimate. For the thread that watches it. */
+    void refreshProgress() {
+        Optional<Estimate> estimate = askForProgress();
+        Report.Progress last = progress;
+        if (estimate.isPresent()
+                && !waiting
+                && estimate.get().records()
+                        > last.counters().getOrDefault(estimate.get().counter(), 0L)) {
+            Map<String, Long> counters = new TreeMap<>(last.counters());
+            counters.put(estimate.get().counter(), estimate.get().records());
+            send(new Report.Progress(
+                    id, Math.max(last.fraction(), Math.min(1, estimate.get().fraction())), counters));
         }
     }
 
     @Override
+    protected void reportAsked(double fraction, Map<String, Long> counters) {
+        send((Report.Progress) measured(new Report.Progress(id, fraction, counters)));
+    }
+
+    private void send(Report.Progress report) {
+        progress = report;
+        reports.accept(report);
+    }
+
+    @Override
     protected void reportNow(double fraction, Map<String, Long> counters) {
-        reports.accept(new Report.Progress(id, fraction, counters));
+        send(new Report.Progress(id, fraction, counters));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.rondo.engine.data.disk.Interrupts;
 import io.rondo.engine.executed.io.InputPosition;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -20,6 +21,8 @@ public class AttemptState {
     public static final double FETCHING = 0.4;
 
     public static final String EMITTED_ELSEWHERE = "emitted-elsewhere";
+
+    static final Supplier<Optional<Estimate>> NO_ESTIMATE = Optional::empty;
 
     private static final int MAX_THREAD_NAME = 100;
 
@@ -61,6 +64,11 @@ public class AttemptState {
     private Thread thread;
 
     private volatile LongSupplier read = () -> 0;
+
+    /** Set by the thread that watches the attempt, and cleared by the attempt's own when it reports. */
+    private volatile boolean progressDue;
+
+    private volatile Supplier<Optional<Estimate>> estimates = NO_ESTIMATE;
     private volatile Loan loan = new Loan(0, 0, System.nanoTime(), 0);
 
     /** Not volatile, since it changes for every record; other threads may read an old value. */
@@ -229,10 +237,49 @@ public class AttemptState {
         read = records;
     }
 
-    /** Called often, with the part of the work that is done. Throws as {@link #checkCancelled} does. */
-    protected void reportProgress(double fraction, Supplier<Map<String, Long>> counters) {
-        checkCancelled();
+    /**
+     * How far an attempt is, as another thread sees it.
+     *
+     * @param counter the name of the counter of its input's records
+     */
+    public record Estimate(double fraction, String counter, long records) {}
+
+    /** @param source for any thread; it reads fields without a lock, so it may be a little off, or throw */
+    final void estimatesBy(Supplier<Optional<Estimate>> source) {
+        estimates = source;
     }
+
+    /**
+     * Asks the attempt's thread to report its progress after its present record, so that no loop has to read the clock.
+     * For one other thread.
+     *
+     * @return an estimate if the last call is still unanswered, as in the midst of a slow batch or a large group
+     */
+    public final Optional<Estimate> askForProgress() {
+        boolean unanswered = progressDue;
+        progressDue = true;
+        try {
+            return unanswered ? estimates.get() : Optional.empty();
+        } catch (RuntimeException e) {
+            return Optional.empty(); // the attempt has moved on meanwhile
+        }
+    }
+
+    final boolean isProgressDue() {
+        return progressDue;
+    }
+
+    /** Called often, with the part of the work that is done. Throws as {@link #checkCancelled} does. */
+    public final void reportProgress(double fraction, Supplier<Map<String, Long>> counters) {
+        checkCancelled();
+        if (progressDue) {
+            progressDue = false;
+            reportAsked(Math.max(0, Math.min(1, fraction)), counters.get());
+        }
+    }
+
+    /** Takes the answer to {@link #askForProgress}, on the attempt's thread. */
+    protected void reportAsked(double fraction, Map<String, Long> counters) {}
 
     /** Takes the progress of a task that reads and counts by itself, on any thread. */
     protected void reportNow(double fraction, Map<String, Long> counters) {}

@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.attempt;
 
+import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.executed.operator.SourceOperator;
 import io.rondo.engine.executed.resources.DataSettings;
@@ -10,13 +11,14 @@ import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.Shuffle;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 
 /** The input of a reduce task or a planning task: its partition of a shuffle. */
 final class PartitionInput implements TaskInput {
     static final String RECORDS = "rondo.reduce-input-records";
     static final String GROUPS = "rondo.reduce-input-groups";
 
-    /** Progress is reported after this many groups, records, batches or chunks. */
+    /** The groups, records, batches or chunks of one call of {@link #feedSome}, unless progress is due earlier. */
     private static final int STRIDE = 64;
 
     private final TaskAttempt task;
@@ -26,6 +28,11 @@ final class PartitionInput implements TaskInput {
     private final Partition partition;
     private final Received input;
     private final boolean overwritesViews;
+
+    /** The thread that watches the attempt reads these two, and the partition's counts, without a lock. Old values do no harm. */
+    private long fed;
+
+    private boolean ended;
 
     /** Fetches the segments, and blocks until all are there. */
     PartitionInput(TaskAttempt task, Shuffle shuffle, OperatorKind head, ShuffleInputs shuffles)
@@ -45,11 +52,10 @@ final class PartitionInput implements TaskInput {
         if (input instanceof ReduceInput<?, ?> groups) {
             attempt.reads(groups::taken);
         }
+        attempt.estimatesBy(() -> Optional.of(new AttemptState.Estimate(fraction(), RECORDS, reached())));
         try {
             while (feedSome(first)) {
-                attempt.reportProgress(
-                        AttemptState.FETCHING + (1 - AttemptState.FETCHING) * read.fraction() * partition.passedOn(),
-                        task::counters);
+                attempt.reportProgress(fraction(), task::counters);
             }
         } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
             attempt.position().group(input.hasKeys() ? input.key() : null); // a fold may have failed
@@ -57,13 +63,28 @@ final class PartitionInput implements TaskInput {
         }
     }
 
+    /** The records that the steps have reached. The partition is up to a batch ahead, and a reducer may skip values. */
+    private long reached() {
+        long rows = partition.rows();
+        return !ended && input instanceof ReduceInput<?, ?> groups
+                ? Math.min(rows, Math.max(rows - Column.BATCH_ROWS, Math.max(fed, groups.taken())))
+                : rows;
+    }
+
+    private double fraction() {
+        double passedOn = partition.passedOn() * reached() / Math.max(1, partition.rows());
+        return AttemptState.FETCHING + (1 - AttemptState.FETCHING) * read.fraction() * passedOn;
+    }
+
     /** Returns false at the end. A method that is called often is compiled much sooner than one long loop. */
     private boolean feedSome(SourceOperator first) throws Exception {
-        for (int i = 0; i < STRIDE; i++) {
+        for (int i = 0; i == 0 || (i < STRIDE && !attempt.isProgressDue()); i++) {
             attempt.dropForeignInterrupt();
             if (!input.next()) {
+                ended = true;
                 return false;
             }
+            fed++;
             attempt.checkCancelled();
             try {
                 if (input.hasKeys()) {
@@ -91,6 +112,6 @@ final class PartitionInput implements TaskInput {
         counters.put("rondo.reduce-input-bytes", read.bytes());
         // A task that groups by itself, as Hadoop's do, has counted these two.
         counters.putIfAbsent(GROUPS, partition.groups());
-        counters.putIfAbsent(RECORDS, partition.rows());
+        counters.putIfAbsent(RECORDS, reached());
     }
 }

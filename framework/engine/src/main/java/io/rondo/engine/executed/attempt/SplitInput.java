@@ -31,6 +31,14 @@ final class SplitInput implements TaskInput {
     private final SplitReader reader;
     private final int inputNumber;
     private final boolean overwritesViews;
+    private final SplitProgress progress;
+
+    /** The bytes of the split if it consists of files, else 0. */
+    private final long length;
+
+    /** The bytes of the present slice that were read in batches, of which the reader's own offset knows nothing. */
+    private long bytesInBatches;
+
     private long records;
     private long files;
 
@@ -47,6 +55,8 @@ final class SplitInput implements TaskInput {
             return new TimedInputFile(file, attempt.timer());
         });
         this.inputNumber = split.input();
+        this.progress = new SplitProgress(attempt.position().cursor());
+        this.length = input.files().isPresent() ? split.length() : 0;
         this.overwritesViews = task.overwritesViews();
         attempt.position().reading(input, reader);
         task.context().willRead(split);
@@ -74,6 +84,7 @@ final class SplitInput implements TaskInput {
 
     @Override
     public void feed(SourceOperator first) throws Exception {
+        attempt.estimatesBy(progress::estimate);
         try (reader) {
             // Only now, since making a mapper may have filled what a filter reads.
             reader.skipOutside(FilterRanges.of(task.plan(), inputNumber));
@@ -81,20 +92,32 @@ final class SplitInput implements TaskInput {
                 feedBatches(first);
             }
             while (feedSome(first)) {
-                attempt.reportProgress(reader.fraction(), task::counters);
+                double fraction = fraction();
+                progress.measure(records - 1, fraction);
+                attempt.reportProgress(fraction, task::counters);
             }
         }
+        progress.measure(records, 1); // the steps may still hold the last batch
         task.check();
+    }
+
+    private double fraction() {
+        return reader.fraction() + (double) bytesInBatches / Math.max(1, length);
     }
 
     /** Returns false at the end. A method that is called often is compiled much sooner than one long loop. */
     private boolean feedSome(SourceOperator first) throws Exception {
         AttemptContext context = task.context();
-        for (int i = 0; i < AttemptTimer.SAMPLE; i++) {
+        // The first calls are short, so that the size of a record is soon known.
+        long most = Math.min(AttemptTimer.SAMPLE, records);
+        for (int i = 0; i == 0 || (i < most && !attempt.isProgressDue()); i++) {
             if (first.hasEnough() || !next()) {
                 return false;
             }
-            context.setPosition(reader.input(), reader.offset());
+            String place = reader.input();
+            long offset = reader.offset();
+            context.setPosition(place, offset);
+            progress.read(records, place, offset);
             try {
                 Object key = reader.key();
                 attempt.position().read(key);
@@ -119,6 +142,11 @@ final class SplitInput implements TaskInput {
             source.begin(slice, reader.input(), attempt.timer());
             for (int count; (count = source.nextBatch(rows)) >= 0; ) {
                 task.context().setPosition(reader.input(), reader.offset());
+                if (count > 0 && length > 0) {
+                    bytesInBatches = Math.max(0, slice.offset(rows[count - 1]) - reader.offset());
+                }
+                progress.readBatch(records, count);
+                progress.measure(records + count - 1, fraction());
                 try {
                     source.accept(rows, count);
                 } catch (Exception | Error e) {
@@ -133,8 +161,9 @@ final class SplitInput implements TaskInput {
                 if (first.hasEnough()) {
                     return;
                 }
-                attempt.reportProgress(reader.fraction(), task::counters);
+                attempt.reportProgress(fraction(), task::counters);
             }
+            bytesInBatches = 0;
         }
     }
 
@@ -155,8 +184,8 @@ final class SplitInput implements TaskInput {
     @Override
     public void count(Map<String, Long> counters) {
         // A task that reads by itself, as Hadoop's do, has counted these two.
-        counters.putIfAbsent("rondo.map-input-bytes", reader.bytesRead());
-        counters.putIfAbsent("rondo.map-input-records", records + reader.skippedRows());
+        counters.putIfAbsent("rondo.map-input-bytes", reader.bytesRead() + bytesInBatches);
+        counters.putIfAbsent(SplitProgress.RECORDS, records + reader.skippedRows());
         if (reader.skippedRows() > 0) {
             counters.put("rondo.map-skipped-records", reader.skippedRows());
         }

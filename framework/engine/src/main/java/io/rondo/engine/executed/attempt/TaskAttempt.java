@@ -136,6 +136,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
             return ending.after(output);
         } finally {
             driver = null; // after a failure its objects may fill the heap
+            attempt.estimatesBy(AttemptState.NO_ESTIMATE);
             attempt.dropForeignInterrupt();
         }
     }
