@@ -14,10 +14,12 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.LostWorker;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.SetAsideJob;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerList;
 import io.rondo.jobmaster.client.protocol.HeapUse;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -224,8 +226,17 @@ final class JobJson {
                 .with("message", attempt.message());
     }
 
-    static String workers(List<WorkerInfo> workers) {
-        return Json.of(Map.of("workers", workers.stream().map(JobJson::worker).toList()));
+    static String workers(WorkerList list) {
+        return Json.of(new JsonObject()
+                .with("workers", list.workers().stream().map(JobJson::worker).toList())
+                .with("lost", list.lost().stream().map(JobJson::lost).toList()));
+    }
+
+    private static JsonObject lost(LostWorker worker) {
+        return new JsonObject()
+                .with("worker", worker.worker())
+                .with("host", worker.host())
+                .with("lastHeard", worker.lastHeard());
     }
 
     private static JsonObject worker(WorkerInfo worker) {

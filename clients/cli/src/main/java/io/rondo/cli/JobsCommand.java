@@ -15,6 +15,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerState;
 import io.rondo.jobmaster.client.protocol.JobFilter;
 import io.rondo.jobmaster.client.protocol.JobProfile;
@@ -202,7 +203,7 @@ final class JobsCommand extends ClusterCommand {
     }
 
     private void workers(JobClient jobs, Request request) {
-        List<WorkerInfo> workers = jobs.workers();
+        WorkerList workers = jobs.allWorkers();
         print(request.json() ? JobJson.workers(workers) : WorkerReport.list(workers));
     }
 

@@ -1,21 +1,24 @@
 package io.rondo.cli;
 
+import io.rondo.jobmaster.client.protocol.ClientProtocol.LostWorker;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerState;
-import java.util.List;
 import java.util.Locale;
 
 /** Formats workers as text for people. */
 final class WorkerReport {
+    private static final String ROW = "%-24s %-9s %5s %7s %7s %8s  %-11s %5s  %-15s %s";
+
     private WorkerReport() {}
 
-    static String list(List<WorkerInfo> workers) {
-        if (workers.isEmpty()) {
+    static String list(WorkerList list) {
+        if (list.workers().isEmpty() && list.lost().isEmpty()) {
             return "No workers.";
         }
         StringBuilder text = new StringBuilder(String.format(
                 Locale.ROOT,
-                "%-24s %-9s %5s %7s %7s %8s  %-11s %5s  %-15s %s",
+                ROW,
                 "WORKER",
                 "STATE",
                 "SLOTS",
@@ -26,10 +29,10 @@ final class WorkerReport {
                 "LEVEL",
                 "VERSION",
                 "ADDRESS"));
-        for (WorkerInfo worker : workers) {
+        for (WorkerInfo worker : list.workers()) {
             text.append(String.format(
                     Locale.ROOT,
-                    "%n%-24s %-9s %5d %7d %7d %8d  %-11s %5s  %-15s %s",
+                    "%n" + ROW,
                     worker.worker(),
                     worker.state().name().toLowerCase(Locale.ROOT),
                     worker.slots(),
@@ -37,6 +40,21 @@ final class WorkerReport {
                     worker.outputs(),
                     worker.failures(),
                     worker.isolating() ? "own-users" : "the-worker",
+                    worker.level(),
+                    worker.version(),
+                    worker.bulk()));
+        }
+        for (LostWorker worker : list.lost()) {
+            text.append(String.format(
+                    Locale.ROOT,
+                    "%n" + ROW,
+                    worker.worker(),
+                    "lost",
+                    worker.slots(),
+                    "-",
+                    "-",
+                    "-",
+                    "-",
                     worker.level(),
                     worker.version(),
                     worker.bulk()));

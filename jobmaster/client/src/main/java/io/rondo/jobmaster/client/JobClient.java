@@ -196,8 +196,16 @@ public final class JobClient {
 
     /** The same with another time to wait for a leader. */
     public List<WorkerInfo> workers(Duration timeout) {
-        return calls.call(ClientProtocol.WORKERS, new ClientProtocol.ListWorkers(), timeout)
-                .workers();
+        return allWorkers(timeout).workers();
+    }
+
+    /** The workers, and those that were lost lately. */
+    public ClientProtocol.WorkerList allWorkers() {
+        return allWorkers(TIMEOUT);
+    }
+
+    private ClientProtocol.WorkerList allWorkers(Duration timeout) {
+        return calls.call(ClientProtocol.WORKERS, new ClientProtocol.ListWorkers(), timeout);
     }
 
     /**

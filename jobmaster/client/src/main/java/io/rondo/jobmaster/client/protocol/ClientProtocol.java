@@ -101,8 +101,19 @@ public final class ClientProtocol {
     /** {@code name} and {@code user} are empty if they are not known; {@code cause} says why the job was set aside. */
     public record SetAsideJob(String job, String name, String user, String cause) {}
 
-    /** Sorted by id. */
-    public record WorkerList(List<WorkerInfo> workers) {}
+    /**
+     * @param workers sorted by id
+     * @param lost those that this leader has given up lately, the latest last
+     */
+    public record WorkerList(List<WorkerInfo> workers, List<LostWorker> lost) {}
+
+    /**
+     * A worker that fell silent without having been drained, as it last polled.
+     *
+     * @param lastHeard in ms since 1970
+     */
+    public record LostWorker(
+            String worker, String host, String bulk, int slots, String version, int level, long lastHeard) {}
 
     /**
      * @param bulk the address at which it serves map outputs

@@ -144,7 +144,7 @@ final class JobLifecycle {
         List<JobRecord> cancelled = new ArrayList<>();
         for (Attempt attempt : job.running()) {
             if (attempt.id().kind() != StageKind.OUTPUT) {
-                cancelled.add(new AttemptEnded(attempt.id(), AttemptEnd.CANCELLED, "the job is ending", now));
+                cancelled.add(cancelled(attempt, now));
             }
         }
         if (!cancelled.isEmpty()) {
@@ -163,6 +163,10 @@ final class JobLifecycle {
         boolean killed = job.failure() != null
                 && ErrorCode.KILLED.text().equals(job.failure().code());
         return move(job, killed ? JobState.KILLED : JobState.FAILED, now);
+    }
+
+    static JobRecord cancelled(Attempt attempt, long now) {
+        return new AttemptEnded(attempt.id(), AttemptEnd.CANCELLED, "the job is ending", now);
     }
 
     private static CommandResult<JobRecord, JobEffect> finishInStore(Job job) {

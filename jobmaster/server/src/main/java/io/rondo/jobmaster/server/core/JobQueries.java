@@ -140,10 +140,12 @@ final class JobQueries {
         Set<String> eligible = new HashSet<>(workers.ids());
         eligible.removeAll(state.draining());
         Set<String> avoided = state.suspicions().avoided(eligible, now);
-        return new WorkerList(workers.all().stream()
-                .sorted(Comparator.comparing(Workers.Worker::id))
-                .map(worker -> info(worker, avoided.contains(worker.id()), now))
-                .toList());
+        return new WorkerList(
+                workers.all().stream()
+                        .sorted(Comparator.comparing(Workers.Worker::id))
+                        .map(worker -> info(worker, avoided.contains(worker.id()), now))
+                        .toList(),
+                workers.lost());
     }
 
     private WorkerInfo info(Workers.Worker worker, boolean avoided, long now) {

@@ -164,14 +164,17 @@ final class PollHandler {
 
     /**
      * What should be at the worker and is not. Attempts that were assigned in this poll or a later one are skipped,
-     * since the worker could not know them when it sent the poll.
+     * since the worker could not know them when it sent the poll. The attempts of a job that is ending are cancelled at
+     * their workers at once, perhaps before its decision lets the job record that.
      */
     private Stream<JobRecord> missing(WorkerProtocol.Poll poll, long now) {
         Set<AttemptId> running = Set.copyOf(poll.running());
         Stream<JobRecord> attempts = state.atWorkers().running(poll.worker()).stream()
                 .filter(attempt -> known(attempt, poll) && !running.contains(attempt.id()))
-                .map(attempt -> new AttemptEnded(
-                        attempt.id(), AttemptEnd.LOST, "the assignment did not reach the worker", now));
+                .map(attempt -> mayRun(attempt.id())
+                        ? new AttemptEnded(
+                                attempt.id(), AttemptEnd.LOST, "the assignment did not reach the worker", now)
+                        : JobLifecycle.cancelled(attempt, now));
         return poll.registering()
                 ? Stream.concat(
                         attempts,

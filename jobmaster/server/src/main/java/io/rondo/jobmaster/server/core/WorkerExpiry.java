@@ -51,7 +51,7 @@ final class WorkerExpiry {
         if (!gracePeriodOver(now)) {
             return List.of();
         }
-        workers.expire(now - timeoutMillis);
+        workers.expire(now - timeoutMillis, state.draining());
         List<JobRecord> records = lost(now).limit(Results.MAX_LOST).collect(Collectors.toCollection(ArrayList::new));
         for (String worker : state.draining()) {
             if (workers.gone(worker)) { // ids are never used again

@@ -2,12 +2,16 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.wire.FeatureLevels;
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.LostWorker;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.jobmaster.client.protocol.WorkerHealth;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -24,6 +28,12 @@ final class Workers {
 
     /** A reduce's second report about the same output counts only after this time, when it has tried again. */
     private static final long FETCH_FAILURE_INTERVAL_MILLIS = 1_000;
+
+    static final int MAX_LOST = 100;
+    static final long LOST_MILLIS = 86_400_000;
+
+    /** The workers that were given up, the latest last. They are only shown to people. */
+    private final List<LostWorker> lost = new ArrayList<>();
 
     /** Registered workers. */
     private final Map<String, Worker> known = new HashMap<>();
@@ -110,7 +120,18 @@ final class Workers {
         Worker before = known.put(worker.id(), worker);
         if (before == null || before.slots() != worker.slots() || !before.host().equals(worker.host())) {
             recount();
+            lost.removeIf(gone -> succeeds(worker, gone));
         }
+    }
+
+    /** A worker that is started again has a new id. */
+    private static boolean succeeds(Worker worker, LostWorker gone) {
+        return worker.id().equals(gone.worker())
+                || (worker.host().equals(gone.host()) && worker.bulk().equals(gone.bulk()));
+    }
+
+    List<LostWorker> lost() {
+        return List.copyOf(lost);
     }
 
     /** Whether the worker has not polled in this term, or not for too long. */
@@ -126,12 +147,35 @@ final class Workers {
         lastPolls.replaceAll((worker, at) -> Math.min(at, now));
     }
 
-    /** Removes the workers that have not polled since {@code time}. */
-    void expire(long time) {
+    /**
+     * Removes the workers that have not polled since {@code time}.
+     *
+     * @param draining those that are meant to stop once they run nothing
+     */
+    void expire(long time, Set<String> draining) {
+        List<LostWorker> silent = known.values().stream()
+                .filter(worker -> lastPolls.get(worker.id()) < time)
+                .filter(worker ->
+                        !draining.contains(worker.id()) || !worker.running().isEmpty())
+                .map(worker -> new LostWorker(
+                        worker.id(),
+                        worker.host(),
+                        worker.bulk(),
+                        worker.slots(),
+                        worker.version(),
+                        worker.level(),
+                        lastPolls.get(worker.id())))
+                .sorted(Comparator.comparingLong(LostWorker::lastHeard).thenComparing(LostWorker::worker))
+                .toList();
         lastPolls.values().removeIf(last -> last < time);
         if (known.keySet().retainAll(lastPolls.keySet())) {
             recount();
         }
+        silent.stream()
+                .filter(gone -> known.values().stream().noneMatch(worker -> succeeds(worker, gone)))
+                .forEach(lost::add);
+        lost.subList(0, Math.max(0, lost.size() - MAX_LOST)).clear();
+        lost.removeIf(gone -> Math.abs(time - gone.lastHeard()) > LOST_MILLIS);
         sequences.keySet().retainAll(lastPolls.keySet());
         reservations.keySet().retainAll(lastPolls.keySet());
         prefetch.retain(lastPolls.keySet());
