@@ -32,7 +32,10 @@ interface Visitors {
             if (!required.isEmpty()
                     && !MessageDigest.isEqual(
                             required.getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8))) {
-                throw new HttpError(401, "SecurityException", "Show the token that bin/web has left for you.");
+                throw new HttpError(
+                        401,
+                        "SecurityException",
+                        "Show the token. It is in the address that bin/minicluster prints, or in the file that bin/web names.");
             }
             return new Visitor(cluster.store().user(), () -> {}, cluster);
         };

@@ -403,5 +403,6 @@ class PagesInBrowserTest {
             command.waitFor();
         }
         browser.await("//*[@id='live'][.='No answer']");
+        assertShows("#stale", "The cluster does not answer. This page shows how things were at ");
     }
 }

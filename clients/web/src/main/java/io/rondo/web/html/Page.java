@@ -39,7 +39,11 @@ public record Page(Area area, String title, boolean live, Html main) {
                 + "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">"
                 + "<link rel=\"icon\" href=\"data:,\">" + tag("title", title, " · Rondo") + "<style>" + STYLE
                 + "</style></head><body>"
-                + header() + main.with("id", "main").with("data-live", live) + "<script>" + SCRIPT
+                + header()
+                + tag("div.failed")
+                        .with("id", "stale")
+                        .with("role", "alert")
+                        .with("hidden", "") + main.with("id", "main").with("data-live", live) + "<script>" + SCRIPT
                 + "</script></body></html>\n";
         return HttpReply.text(status, "text/html; charset=utf-8", document).with("Content-Security-Policy", POLICY);
     }

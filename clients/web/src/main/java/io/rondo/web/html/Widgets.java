@@ -123,6 +123,19 @@ public final class Widgets {
                         .with("autocapitalize", "off"));
     }
 
+    /** A field that the browser sends only if it is empty or has a whole number. */
+    public static Html numberField(String label, String parameter, String value) {
+        return tag(
+                "label",
+                label,
+                tag("input")
+                        .with("type", "number")
+                        .with("min", 0)
+                        .with("max", 999_999_999)
+                        .with("name", parameter)
+                        .with("value", value));
+    }
+
     /** A choice among values, of which the empty one is shown as "all". */
     public static Html select(String label, String parameter, String chosen, Stream<String> values) {
         return select(label, parameter, chosen, values, UnaryOperator.identity());

@@ -8,6 +8,7 @@ import static io.rondo.web.html.Widgets.badge;
 import static io.rondo.web.html.Widgets.field;
 import static io.rondo.web.html.Widgets.form;
 import static io.rondo.web.html.Widgets.link;
+import static io.rondo.web.html.Widgets.numberField;
 import static io.rondo.web.html.Widgets.pager;
 import static io.rondo.web.html.Widgets.row;
 import static io.rondo.web.html.Widgets.select;
@@ -62,7 +63,7 @@ final class AttemptListPage {
                 form(
                         Routes.attempts(job),
                         select("Stage", "stage", query.stage(), stages.keySet().stream(), stages::get),
-                        field("Task number", "task", given.text("task")),
+                        numberField("Task number", "task", given.text("task")),
                         field("Worker", "worker", query.worker()),
                         select("Show", "show", given.text("show"), Stream.of("", "unusual")),
                         select(

@@ -14,6 +14,7 @@ import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.AttemptQuery;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.HeapUse;
 import io.rondo.jobmaster.client.protocol.JobProfile;
@@ -73,7 +74,11 @@ final class AttemptPage {
                                 "div",
                                 attempt.message().isEmpty()
                                         ? null
-                                        : section("failure", "Why it ended", tag("pre", attempt.message()))),
+                                        : section(
+                                                "failure",
+                                                "Why it ended",
+                                                tag("pre", attempt.message()),
+                                                where(status, attempt))),
                         tag(
                                 "div",
                                 profile.spec(attempt.id().stage())
@@ -88,6 +93,15 @@ final class AttemptPage {
                         log(client, attempt.id(), whole),
                         section("attempts", "Attempts of this task", AttemptListPage.attempts(task, profile)),
                         section("counters", "Counters", JobPage.counters(attempt.counters()))));
+    }
+
+    /** The master keeps the record only of the failure that has ended the job. */
+    private static Optional<Html> where(JobStatus job, AttemptRun attempt) {
+        return Optional.ofNullable(job.failure())
+                .filter(failure -> attempt.id().toString().equals(failure.attempt()))
+                .map(Failure::where)
+                .filter(where -> !where.isBlank())
+                .map(where -> tag("p", "Where: ", tag("code", where)));
     }
 
     /** A stack that cannot be fetched must not cost the rest of the page. */

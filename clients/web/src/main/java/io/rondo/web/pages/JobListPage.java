@@ -14,11 +14,14 @@ import static io.rondo.web.html.Widgets.select;
 import static io.rondo.web.html.Widgets.table;
 import static io.rondo.web.html.Widgets.time;
 
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
 import io.rondo.base.text.Excerpt;
 import io.rondo.base.time.Clock;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
 import io.rondo.jobmaster.client.protocol.JobFilter;
 import io.rondo.web.html.Area;
 import io.rondo.web.html.Html;
@@ -26,6 +29,7 @@ import io.rondo.web.html.Page;
 import io.rondo.web.html.Url;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** All jobs, the newest first. */
@@ -37,6 +41,13 @@ final class JobListPage {
     static Page of(JobClient client, Parameters given) {
         JobFilter filter = JobFilter.of(given.text("user"), given.text("state"), given.text("name"));
         JobList list = client.search(PAGE_SIZE, given.text("before"), filter);
+        List<JobStatus> found = Stream.concat(
+                        withId(client, filter)
+                                .filter(job -> list.jobs().stream()
+                                        .noneMatch(other -> other.job().equals(job.job())))
+                                .stream(),
+                        list.jobs().stream())
+                .toList();
         Url newest = given.keptIn(Area.JOBS.url(), "name", "user", "state");
         boolean first = given.text("before").isEmpty();
         boolean stoppedEarly = !list.next().isEmpty() && list.jobs().size() < PAGE_SIZE;
@@ -50,7 +61,7 @@ final class JobListPage {
                 tag("h1", "Jobs"),
                 form(
                         Area.JOBS.url(),
-                        field("Name", "name", given.text("name")),
+                        field("Name or id", "name", given.text("name")),
                         field("User", "user", filter.user()),
                         select(
                                 "State",
@@ -73,7 +84,7 @@ final class JobListPage {
                                 ". ",
                                 tag("code", "bin/jobs remove ", job.job()),
                                 " removes what is left of it.")),
-                tag("section", jobs(list.jobs(), stoppedEarly ? "No job matches in this part of the history." : none))
+                tag("section", jobs(found, stoppedEarly ? "No job matches in this part of the history." : none))
                         .with("id", "jobs"),
                 tag(
                         "p.pager",
@@ -84,6 +95,21 @@ final class JobListPage {
                                                 newest.with("before", list.next()),
                                                 stoppedEarly ? "Search earlier jobs →" : "Earlier →")
                                         .with("rel", "next")));
+    }
+
+    /** The job whose id was typed as a name. */
+    private static Optional<JobStatus> withId(JobClient client, JobFilter filter) {
+        try {
+            return Optional.of(filter.name())
+                    .filter(name -> name.matches("j\\d{1,9}-\\d{1,9}"))
+                    .map(client::status)
+                    .filter(job -> filter.matches(job.user(), job.state(), job.job()));
+        } catch (RondoException e) {
+            if (e.kind() != ErrorKind.USER) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     static Html jobs(List<JobStatus> jobs, String ifEmpty) {
@@ -118,7 +144,12 @@ final class JobListPage {
         int done = job.maps().done() + job.reduces().done();
         return meter(
                 job.state().name().toLowerCase(Locale.ROOT),
-                (double) done / Math.max(1, all),
+                Math.max(done, worked(job.maps()) + worked(job.reduces())) / Math.max(1, all),
                 count(done) + " / " + count(all));
+    }
+
+    /** In tasks, with the parts that running ones have done. */
+    private static double worked(StageProgress stage) {
+        return stage.fraction() * stage.tasks();
     }
 }

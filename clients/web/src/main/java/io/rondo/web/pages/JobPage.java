@@ -27,6 +27,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.FrequentKey;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.web.html.Area;
 import io.rondo.web.html.Html;
 import io.rondo.web.html.Page;
@@ -74,6 +75,7 @@ record JobPage(JobProfile job) {
                                         "Waits for ",
                                         status.waiting().text()),
                         isEmpty(status.note()) ? null : notice("warning", status.note()),
+                        outputs(),
                         rejects(),
                         failure()),
                 diagnosis(diagnosis),
@@ -97,6 +99,25 @@ record JobPage(JobProfile job) {
 
     private static boolean isEmpty(String text) {
         return text == null || text.isBlank();
+    }
+
+    private Html outputs() {
+        List<OutputTarget> outputs = job.submission().outputs();
+        return job.status().state() != JobState.SUCCEEDED || outputs.isEmpty()
+                ? null
+                : notice(
+                        "succeeded",
+                        "Output: ",
+                        place(outputs.get(0)),
+                        outputs.size() == 1
+                                ? null
+                                : row(" and ", link(Url.anchor("settings"), count(outputs.size() - 1), " more")));
+    }
+
+    private Object place(OutputTarget output) {
+        return output.inStore() && job.status().state() == JobState.SUCCEEDED
+                ? link(Routes.file(StoreUri.path(output.uri())), output.place())
+                : output.place();
     }
 
     private Html rejects() {
@@ -209,13 +230,7 @@ record JobPage(JobProfile job) {
         List<List<Object>> rows = new ArrayList<>();
         rows.add(row("Program", tag("code", submission.code().programClass())));
         rows.add(row("Arguments", tag("code", String.join(" ", submission.code().shownArguments()))));
-        submission
-                .outputs()
-                .forEach(output -> rows.add(row(
-                        "Output",
-                        output.inStore() && job.status().state() == JobState.SUCCEEDED
-                                ? link(Routes.file(StoreUri.path(output.uri())), output.place())
-                                : output.place())));
+        submission.outputs().forEach(output -> rows.add(row("Output", place(output))));
         Map<String, Object> settings = new TreeMap<>();
         Settings.jobDefaults().forEach((key, value) -> settings.put(key, muted(value, " (default)")));
         submission.shownSettings().forEach((key, value) -> settings.put(key, tag("code", value)));

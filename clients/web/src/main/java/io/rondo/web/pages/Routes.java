@@ -31,7 +31,7 @@ public final class Routes {
                         AttemptPage.of(jobs, path.get(1), path.get(3), parameters)
                                 .orElse(null);
                     case "queues" -> QueuesPage.of(jobs);
-                    case "workers" -> WorkersPage.of(jobs.workers(), jobs.cluster());
+                    case "workers" -> WorkersPage.of(jobs.allWorkers(), jobs.cluster());
                     case "store" ->
                         new StorePage((NamespaceReply.Ring)
                                         cluster.namespace().call(new NamespaceRequest.DescribeRing()))

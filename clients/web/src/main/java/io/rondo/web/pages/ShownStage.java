@@ -14,9 +14,17 @@ import java.util.stream.IntStream;
  *
  * @param position among the job's stages
  * @param done the number of its tasks that are
+ * @param fraction the part of its work that is done, also by tasks that still run
  * @param failed whether one of its tasks has failed the job
  */
-record ShownStage(int position, StageSpec spec, StageProfile profile, int done, boolean skipped, boolean failed) {
+record ShownStage(
+        int position,
+        StageSpec spec,
+        StageProfile profile,
+        int done,
+        double fraction,
+        boolean skipped,
+        boolean failed) {
     static List<ShownStage> all(JobProfile job) {
         return IntStream.range(0, job.stages().size())
                 .mapToObj(position -> of(job, position))
@@ -30,11 +38,15 @@ record ShownStage(int position, StageSpec spec, StageProfile profile, int done, 
         Optional<StageStatus> status =
                 job.status().stages().stream().skip(position).findFirst();
         Failure failure = job.status().failure();
+        int done = status.map(known -> known.progress().done()).orElse(profile.finished());
         return new ShownStage(
                 position,
                 spec,
                 profile,
-                status.map(known -> known.progress().done()).orElse(profile.finished()),
+                done,
+                status.filter(known -> known.progress().running() > 0)
+                        .map(known -> known.progress().fraction())
+                        .orElse((double) done / Math.max(1, spec.tasks())),
                 status.filter(StageStatus::skipped).isPresent(),
                 failure != null
                         && failure.attempt() != null

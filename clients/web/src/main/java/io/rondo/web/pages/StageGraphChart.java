@@ -178,10 +178,7 @@ final class StageGraphChart {
                         sized("rect.node", box).with("rx", 10),
                         sized("foreignObject", box, content),
                         bar("track", box, 1),
-                        bar(
-                                tone(job, stage.spec().number()),
-                                box,
-                                (double) stage.done() / Math.max(1, stage.spec().tasks())))
+                        bar(tone(job, stage.spec().number()), box, stage.fraction()))
                 .with("transform", "translate(" + box.x() + " " + box.y() + ")");
         return stage.skipped() ? node : link(attempts(stage), node);
     }

@@ -20,6 +20,7 @@ import io.rondo.dfs.placement.SlotTable;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceReply.NodeState;
 import io.rondo.dfs.protocol.NamespaceReply.RingNode;
+import io.rondo.dfs.protocol.NamespaceRequest.Disk;
 import io.rondo.dfs.protocol.NamespaceRequest.NodeHealth;
 import io.rondo.web.html.Area;
 import io.rondo.web.html.Html;
@@ -29,7 +30,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** The storage nodes, their shares of the ring, and what is being moved or repaired. */
@@ -75,9 +75,14 @@ final class StorePage {
                                         .count(),
                                 " of ",
                                 ring.nodes().size()),
-                        fact("Stored, with replicas", bytes(sum(NodeHealth::bytes))),
-                        fact("Free", bytes(sum(NodeHealth::freeBytes))),
-                        fact("Replicas of each chunk", ring.table().replicas()),
+                        fact("Stored, with replicas", bytes(ring.storedBytes())),
+                        fact("Free", bytes(ring.freeBytes())),
+                        fact(
+                                "Replicas of each chunk",
+                                ring.table().replicas(),
+                                ring.table().replicas() < ring.replication()
+                                        ? tag("small", "too few nodes for ", ring.replication())
+                                        : null),
                         fact("Lost chunks", ring.lostChunks() == null ? "not counted yet" : count(ring.lostChunks()))),
                 verdict(),
                 section(
@@ -100,12 +105,12 @@ final class StorePage {
                         section("repairs", "Moves and repairs", repairs())));
     }
 
-    private long sum(ToLongFunction<NodeHealth> value) {
-        return ring.nodes().stream()
-                .filter(node -> node.state() != NodeState.LOST)
-                .map(RingNode::health)
-                .mapToLong(value)
-                .sum();
+    private static Object disks(NodeHealth health) {
+        return health.disks().isEmpty()
+                ? bytes(health.freeBytes()) + " free"
+                : WorkersPage.disk(
+                        health.freeBytes(),
+                        health.disks().stream().mapToLong(Disk::sizeBytes).sum());
     }
 
     private Html verdict() {
@@ -134,6 +139,20 @@ final class StorePage {
                     tag("code", "bin/ring fsck"),
                     " tells whether files lack replicas.");
         }
+        List<String> full = ring.nodes().stream()
+                .filter(node -> !node.health().disks().isEmpty()
+                        && node.health().disks().stream().allMatch(Disk::full))
+                .map(node -> node.node().id())
+                .toList();
+        if (!full.isEmpty()) {
+            return notice(
+                    "failed",
+                    "No room for new chunks on ",
+                    String.join(", ", full),
+                    ", so writes may fail. Make room, or lower ",
+                    tag("code", "rondo.disk-reserve"),
+                    ".");
+        }
         return ring.settled() && ring.damagedReplicas() == 0
                 ? notice("succeeded", "Every node has what it owns.")
                 : notice("warning", "Nodes are being repaired or filled.");
@@ -150,7 +169,7 @@ final class StorePage {
                         health.volumeFailures().isEmpty() ? null : notice("failed", health.volumeFailures())),
                 badge(node.state()),
                 Optional.ofNullable(health.load()).map(WorkersPage::load),
-                WorkersPage.disk(health.freeBytes(), health.freeBytes() + health.bytes()),
+                disks(health),
                 bytes(health.bytes()),
                 count(health.chunks()),
                 duration(node.sinceReport()) + " ago");

@@ -8,11 +8,15 @@ import static io.rondo.web.html.Widgets.badge;
 import static io.rondo.web.html.Widgets.fact;
 import static io.rondo.web.html.Widgets.facts;
 import static io.rondo.web.html.Widgets.meter;
+import static io.rondo.web.html.Widgets.notice;
 import static io.rondo.web.html.Widgets.row;
 import static io.rondo.web.html.Widgets.table;
+import static io.rondo.web.html.Widgets.time;
 
 import io.rondo.dfs.client.ClusterProtocol.ClusterView;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.LostWorker;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerState;
 import io.rondo.jobmaster.client.protocol.WorkerHealth;
 import io.rondo.web.html.Area;
@@ -21,15 +25,19 @@ import io.rondo.web.html.Page;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The workers with their load, disks and health, and the masters. */
 final class WorkersPage {
     /** A disk that is fuller is shown in red. */
     private static final double NEARLY_FULL = 0.9;
 
+    private static final String NONE = "There is no worker, so jobs wait. Start one with bin/worker.";
+
     private WorkersPage() {}
 
-    static Page of(List<WorkerInfo> workers, ClusterView cluster) {
+    static Page of(WorkerList list, ClusterView cluster) {
+        List<WorkerInfo> workers = list.workers();
         return Page.of(
                 Area.WORKERS,
                 "Workers",
@@ -42,7 +50,7 @@ final class WorkersPage {
                                         .filter(worker -> worker.state() == WorkerState.ACTIVE)
                                         .count(),
                                 " of ",
-                                workers.size()),
+                                workers.size() + list.lost().size()),
                         fact(
                                 "Slots in use",
                                 slots(
@@ -54,6 +62,7 @@ final class WorkersPage {
                                                 .sum())),
                         fact("Masters", cluster.masters().size()),
                         fact("Leading master", cluster.leadingMaster())),
+                tag("div", workers.isEmpty() && !list.lost().isEmpty() ? notice("failed", NONE) : null),
                 tag(
                                 "section",
                                 table(
@@ -67,11 +76,13 @@ final class WorkersPage {
                                                 "#Map outputs",
                                                 "#Failures",
                                                 "Version"),
-                                        workers.stream()
-                                                .sorted(Comparator.comparing(
-                                                        worker -> worker.state() == WorkerState.ACTIVE))
-                                                .map(WorkersPage::cells),
-                                        "There is no worker, so jobs wait. Start one with bin/worker."))
+                                        Stream.concat(
+                                                list.lost().stream().map(WorkersPage::lostCells),
+                                                workers.stream()
+                                                        .sorted(Comparator.comparing(
+                                                                worker -> worker.state() == WorkerState.ACTIVE))
+                                                        .map(WorkersPage::cells)),
+                                        NONE))
                         .with("id", "workers"));
     }
 
@@ -88,6 +99,19 @@ final class WorkersPage {
                 health.map(known -> disk(known.scratchFree(), known.scratchSize())),
                 count(worker.outputs()),
                 count(worker.failures()),
+                row(worker.version(), tag("small", "feature level " + worker.level())));
+    }
+
+    private static List<Object> lostCells(LostWorker worker) {
+        return row(
+                row(tag("b", worker.worker()), tag("small", worker.host())),
+                row(tag("span.badge.lost", "lost"), tag("small", "last heard ", time(worker.lastHeard()))),
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
                 row(worker.version(), tag("small", "feature level " + worker.level())));
     }
 

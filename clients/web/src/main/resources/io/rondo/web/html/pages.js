@@ -5,7 +5,9 @@ const live = document.getElementById('live');
 const theme = document.getElementById('theme');
 const root = document.documentElement;
 const INTERVAL_MILLIS = 2000;
+const stale = document.getElementById('stale');
 let paused = false;
+let shownAt = new Date();
 
 function showLocalTimes(within) {
   for (const time of within.querySelectorAll('time')) {
@@ -40,20 +42,38 @@ function showState(answered) {
   live.hidden = main.dataset.live !== 'true';
 }
 
+// Says why the page could not be brought up to date, or nothing if it could.
+function showStale(reason) {
+  stale.hidden = !reason;
+  stale.textContent = reason && `${reason}. This page shows how things were at ${shownAt.toLocaleTimeString()}.`;
+}
+
+// A row's link stands for the row, whose place changes when others arrive.
+function update(fresh) {
+  const chosen = document.activeElement?.closest('td > a')?.getAttribute('href');
+  showLocalTimes(fresh);
+  document.title = fresh.title;
+  patch(main, fresh.querySelector('main'));
+  shownAt = new Date();
+  if (chosen && document.activeElement?.getAttribute('href') !== chosen) {
+    [...main.querySelectorAll('td > a')].find(link => link.getAttribute('href') === chosen)?.focus({preventScroll: true});
+  }
+}
+
 async function refresh() {
   const start = performance.now();
   if (!paused && !document.hidden) {
     try {
       // The page's own address may contain a password, which fetch refuses.
       const reply = await fetch(location.origin + location.pathname + location.search, {signal: AbortSignal.timeout(20000)});
-      if (reply.ok) {
-        const fresh = new DOMParser().parseFromString(await reply.text(), 'text/html');
-        showLocalTimes(fresh);
-        document.title = fresh.title;
-        patch(main, fresh.querySelector('main'));
-      }
+      const fresh = new DOMParser().parseFromString(await reply.text(), 'text/html');
+      // The page of an outage says so itself.
+      const current = reply.ok || fresh.title === document.title;
+      if (current) update(fresh);
+      showStale(current ? '' : fresh.querySelector('h1').textContent);
       showState(reply.ok);
     } catch {
+      showStale('The cluster does not answer');
       showState(false);
     }
   }
