@@ -40,10 +40,8 @@ public record Page(Area area, String title, boolean live, Html main) {
                 + "<link rel=\"icon\" href=\"data:,\">" + tag("title", title, " · Rondo") + "<style>" + STYLE
                 + "</style></head><body>"
                 + header()
-                + tag("div.failed")
-                        .with("id", "stale")
-                        .with("role", "alert")
-                        .with("hidden", "") + main.with("id", "main").with("data-live", live) + "<script>" + SCRIPT
+                + tag("div.failed").with("id", "stale").with("role", "alert").with("hidden", "")
+                + main.with("id", "main").with("data-live", live) + "<script>" + SCRIPT
                 + "</script></body></html>\n";
         return HttpReply.text(status, "text/html; charset=utf-8", document).with("Content-Security-Policy", POLICY);
     }
