@@ -1,6 +1,5 @@
 package io.rondo.base.config;
 
-import io.rondo.api.Internal;
 import io.rondo.base.error.Finding;
 import java.util.Arrays;
 
@@ -323,7 +322,6 @@ public enum SettingKey {
                     + " warn and load nothing, fail, or load.");
 
     /** The value of {@link #TASK_USERS} that lets jobs run as the worker's user. */
-    @Internal
     public static final String NO_TASK_USERS = "none";
 
     private final String key;

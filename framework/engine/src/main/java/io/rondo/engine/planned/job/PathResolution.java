@@ -99,6 +99,8 @@ public record PathResolution(boolean local, List<Address> masters, boolean sameM
         Path link = LocalStorage.path(uri);
         if (Files.exists(link) && !Files.isDirectory(link) && !Files.isRegularFile(link)) {
             return uri; // as /dev/stdout, whose target has no path
+        } else if (Files.exists(LocalStorage.path(HiddenNames.beside(uri) + HiddenNames.RESERVED))) {
+            return uri; // a dead run has reserved the link itself, and its recovery must find that
         }
         String target;
         try {
