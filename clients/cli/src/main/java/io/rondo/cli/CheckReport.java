@@ -257,7 +257,7 @@ final class CheckReport {
                             "",
                             List.of(title(daemon)),
                             "No result came from " + title(daemon)
-                                    + ".\n  It has just stopped, or reaches no master. Run bin/check on its host, with its settings."));
+                                    + ".\n  It has just stopped, or reaches no master. Start it again, or run bin/check on its host, with its settings."));
         }
         for (Target target : shared) {
             problems.add(new Problem(

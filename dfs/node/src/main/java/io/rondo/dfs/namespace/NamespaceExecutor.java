@@ -2,9 +2,13 @@ package io.rondo.dfs.namespace;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -13,11 +17,20 @@ import java.util.function.Supplier;
  * whose caller has gone is not started and fails with {@code caller-gone}, since clients repeat their requests.
  */
 final class NamespaceExecutor implements AutoCloseable {
-    private final ExecutorService searches = Executors.newSingleThreadExecutor(new DaemonThreads("namespace-searches"));
+    private static final int MAX_WAITING_SEARCHES = 1_000;
+
+    private final BlockingQueue<Runnable> waitingSearches = new LinkedBlockingQueue<>();
+    private final ExecutorService searches =
+            new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, waitingSearches, new DaemonThreads("namespace-searches"));
     private final ExecutorService exports = Executors.newSingleThreadExecutor(new DaemonThreads("namespace-exports"));
 
     <T> CompletableFuture<T> search(Supplier<T> search, BooleanSupplier gone) {
         return CompletableFuture.supplyAsync(() -> unlessGone(search, gone), searches);
+    }
+
+    /** Whether so many searches wait that even those are dropped whose callers ask only once. */
+    boolean isFlooded() {
+        return waitingSearches.size() > MAX_WAITING_SEARCHES;
     }
 
     <T> CompletableFuture<T> export(Supplier<T> export, BooleanSupplier gone) {

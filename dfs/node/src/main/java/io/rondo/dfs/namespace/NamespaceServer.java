@@ -102,9 +102,20 @@ public final class NamespaceServer implements AutoCloseable {
                 && report.health().copyLagMillis() != null) {
             answer.thenRun(() -> copies.ship(report.node()));
         }
-        return answer.thenCompose(reply -> finish(reply, now, gone))
+        // When a store fills, all writers fail at once, and none of them waits long or asks again.
+        BooleanSupplier dropped = isDiscard(request) ? work::isFlooded : gone;
+        return answer.thenCompose(reply -> finish(reply, now, dropped))
                 .thenApply(NamespaceReply.class::cast)
                 .exceptionally(NamespaceServer::explain);
+    }
+
+    private static boolean isDiscard(NamespaceRequest request) {
+        if (request instanceof NamespaceRequest.AsJob job) {
+            return isDiscard(job.submitter());
+        }
+        return request instanceof NamespaceRequest.AsUser as
+                ? isDiscard(as.request())
+                : request instanceof NamespaceRequest.DiscardChunks;
     }
 
     /** Adds to the error what to do if the journal cannot be read. */

@@ -1,9 +1,8 @@
 package io.rondo.tests.faults.machines;
 
-import java.util.stream.IntStream;
-import java.util.Collections;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -11,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 /**
  * Injects random faults one after the other. Two faults at a time could stop two of three storage nodes or ZooKeeper

@@ -105,6 +105,10 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
     private final LeaderSnapshots snapshots = new LeaderSnapshots();
 
     private final OpenListings listings;
+
+    /** Whose request is being decided; empty for a daemon's. For the leader's thread. */
+    private String askingUser = "";
+
     private final NamespaceMemory memory;
     private final NodeRules nodes;
     private final PathRules paths;
@@ -195,6 +199,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
     CommandResult<NamespaceRecord, NamespaceEffect> decide(NamespaceRequest request, long now) {
         RequestCheck.require(request);
         listings.expire(now);
+        askingUser = "";
         try {
             CommandResult<NamespaceRecord, NamespaceEffect> result = handlers.handle(request, now);
             if (!(result.reply() instanceof NamespaceSnapshot)) { // a full namespace can still be exported
@@ -316,6 +321,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
 
     private CommandResult<NamespaceRecord, NamespaceEffect> answer(AsUser as, long now) {
         permissions.check(as.user(), as.request());
+        askingUser = as.user().user();
         CommandResult<NamespaceRecord, NamespaceEffect> result = handlers.handle(as.request(), now);
         if (as.request() instanceof Append) {
             return WriterRules.openedBy(as.user().user(), result);
@@ -393,7 +399,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
         if (place.inode() instanceof FileInode file) {
             return new NamespaceReply.Listing(List.of(entry(file, place.path(), list.chunks())), false, "");
         }
-        DirectoryInode directory = listings.directoryFor(list, (DirectoryInode) place.inode());
+        DirectoryInode directory = listings.directoryFor(askingUser, list, (DirectoryInode) place.inode(), now);
         String above = place.path().equals("/") ? "/" : place.path() + "/";
         List<NamespaceReply.File> entries = new ArrayList<>();
         int[] size = new int[1];
@@ -408,7 +414,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
             return !more[0];
         });
         if (more[0]) {
-            listings.keep(list.path(), directory, now);
+            listings.keep(askingUser, list.path(), directory, directory == place.inode(), now);
         }
         return new NamespaceReply.Listing(entries, more[0], listings.version(directory));
     }

@@ -16,6 +16,7 @@ import io.rondo.dfs.model.PathStatus;
 import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.dfs.protocol.UserIdentity;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -443,6 +444,24 @@ class NamespaceCoreTest {
         assertNotEquals(
                 first.version(),
                 pageAfter(first, 10_000 + OpenListings.MAX_IDLE_MILLIS).version());
+    }
+
+    @Test
+    void anEarlierStateOfADirectoryIsNotForOtherUsersNorForEver() {
+        NamespaceReply.Listing first = firstOfTwoPages();
+        ask(new NamespaceRequest.Rename("r", "/wide/f12499", "/private"));
+        var ofOther = new NamespaceRequest.AsUser(
+                new UserIdentity("bob", List.of()),
+                new NamespaceRequest.ListDirectory("/wide", "f12400", false, first.version()));
+        assertNotEquals(first.version(), ((NamespaceReply.Listing) ask(ofOther)).version());
+
+        var again = new NamespaceRequest.ListDirectory("/wide", "", true, first.version());
+        List<Boolean> kept = new ArrayList<>();
+        for (long now = 50_000; now < 400_000; now += 50_000) {
+            var page = (NamespaceReply.Listing) NamespaceCores.ask(core, again, now, journal);
+            kept.add(page.version().equals(first.version()));
+        }
+        assertEquals(List.of(true, true, true, true, true, true, false), kept);
     }
 
     @Test

@@ -84,7 +84,9 @@ public final class Authenticator {
         byte[] secret = secrets.of(parts[0]);
         String head = parts[0] + "." + parts[1] + "." + parts[2] + "." + parts[3];
         if (secret == null || !MessageDigest.isEqual(bytes(hex(secret, purpose, head)), bytes(parts[4]))) {
-            throw refused("its pass is not valid, so it lacks this cluster's secret");
+            throw refused(
+                    "it lacks this cluster's secret. Run it as the user who started the cluster, or name a copy of"
+                            + " that user's secrets in rondo.secrets: see docs/operate/security.md#on-one-machine");
         }
         long time = Long.parseLong(parts[1]); // parts[1] and parts[3] are numbers, as they are signed
         long now = System.currentTimeMillis();

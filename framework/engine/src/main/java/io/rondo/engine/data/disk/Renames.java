@@ -89,10 +89,21 @@ public final class Renames {
         boolean beside = Files.isDirectory(output) && !Files.isWritable(output);
         Path trial = Files.createDirectory((beside ? output.getParent() : own).resolve(TRIAL + UUID.randomUUID()));
         Path taken = beside ? trial : Files.createDirectory(trial.resolve("taken"));
-        Files.createDirectory(taken.resolve("content"));
-        Optional<Hindrance> answer = ask(output, taken);
+        Optional<Hindrance> answer = replacesFullDirectories(taken) ? Optional.empty() : ask(output, taken);
         Disk.deleteTree(trial);
         return answer;
+    }
+
+    /** A sandbox that only imitates Linux may do so, and would move the output. This fills the directory in any case. */
+    private static boolean replacesFullDirectories(Path directory) throws IOException {
+        Path full = Files.createDirectories(directory.resolve("full/content")).getParent();
+        Path empty = Files.createDirectory(directory.resolve("empty"));
+        try {
+            Files.move(empty, full, StandardCopyOption.ATOMIC_MOVE);
+            return true;
+        } catch (FileSystemException e) {
+            return false;
+        }
     }
 
     private static Optional<Hindrance> ask(Path output, Path taken) throws IOException {
@@ -111,7 +122,7 @@ public final class Renames {
                             Files.isDirectory(output) ? writeWithin(output) : "Choose another output"))
                     : Optional.empty();
         }
-        Files.move(taken, output, StandardCopyOption.ATOMIC_MOVE); // a sandbox that only imitates Linux has obeyed
+        Files.move(taken, output, StandardCopyOption.ATOMIC_MOVE); // a sandbox may let a file replace a directory
         return Optional.empty();
     }
 

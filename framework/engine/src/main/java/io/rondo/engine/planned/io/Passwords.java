@@ -39,16 +39,19 @@ public final class Passwords {
 
     /** A name and its value: as a word, as a parameter of a URL, or as a member of JSON. */
     private static final Pattern ASSIGNED =
-            Pattern.compile("(?i)(?:^|[?&;,:{=]\\s*)\"?([\\w.-]{0,100}" + NAME + ")(?:=|\"\\s*:\\s*\")([^&;\"]*)");
+            Pattern.compile("(?i)(?:^|[?&;,:{=\\s])\"?([\\w.-]{0,100}" + NAME + ")(?:=|\"\\s*:\\s*\")([^&;\"\\s]*)");
 
-    /** What stands for a password that is kept elsewhere, or for none. */
-    private static final Pattern PLACEHOLDER = Pattern.compile("|true|false|\\$\\{.*}");
+    /** What stands for a password that is kept elsewhere, or for none; or a pattern that searches for one. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("|true|false|\\$\\{.*}|\\(?(\\.|\\\\[wS]|\\[.*])[*+].*");
 
     /** Unlike a word, a number, a path or the name of a variable, a generated secret mixes small letters and digits. */
     private static final Pattern GENERATED = Pattern.compile("(?=.*\\d)(?=.*[a-z])\\w[\\w.~+/%:-]{5,}=*");
 
     private static final Pattern LOGIN_BEFORE_HOST =
-            Pattern.compile("://[^/:@?\\s]*:[^/?;\\s]+@|jdbc:oracle:\\w+:\\w+/[^/]+@");
+            Pattern.compile("://[^/:@?\\s]*:(?!\\$\\{)[^/?;\\s]+@|jdbc:oracle:\\w+:\\w+/[^/]+@");
+
+    /** A copy's option, whose column may be named like a password. */
+    private static final String COLUMN_TYPE = "--type=";
 
     private Passwords() {}
 
@@ -68,7 +71,8 @@ public final class Passwords {
             } else if (LOGIN_BEFORE_HOST.matcher(word).find()) {
                 return Optional.of("the password in a URL");
             }
-            for (Matcher pair = ASSIGNED.matcher(word); pair.find(); ) {
+            Matcher pair = ASSIGNED.matcher(word);
+            for (int from = 0; !word.startsWith(COLUMN_TYPE) && pair.find(from); from = pair.start(2)) {
                 if (isSecret(pair.group(1), pair.group(2))) {
                     return Optional.of(pair.group(1));
                 }

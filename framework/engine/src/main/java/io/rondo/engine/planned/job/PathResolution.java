@@ -7,9 +7,12 @@ import io.rondo.base.text.ShellWords;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.HiddenNames;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -129,6 +132,13 @@ public record PathResolution(boolean local, List<Address> masters, boolean sameM
         for (int links = 0; !Files.exists(path) && Files.isSymbolicLink(path); links++) {
             if (links == MAX_LINKS) {
                 throw new IOException("it leads to a loop of links");
+            }
+            try {
+                Files.readAttributes(path, BasicFileAttributes.class);
+            } catch (AccessDeniedException e) { // as for another user's link in /tmp, under fs.protected_symlinks
+                throw new IOException("the system does not let this user follow it", e);
+            } catch (FileSystemException leadsNowhere) {
+                // The job makes the target, or the loop is found.
             }
             path = path.resolveSibling(Files.readSymbolicLink(path));
         }

@@ -177,7 +177,10 @@ final class OutputChecks {
             requireFilePossible(planned, storage);
         }
         try {
-            if (written && planned.mayExist() && paths.sameMachine() && storage instanceof LocalStorage) {
+            if (written
+                    && (planned.mayExist() || !recovered)
+                    && paths.sameMachine()
+                    && storage instanceof LocalStorage) {
                 // A container may not be able to write beside its volume, and would fail with another cause.
                 Optional<Renames.Hindrance> hindrance = Renames.lookAt(LocalStorage.path(planned.place()));
                 if (hindrance.isPresent()) {
@@ -208,7 +211,8 @@ final class OutputChecks {
 
     private static void requireFilePossible(PlannedOutput file, Storage storage) {
         var advice = new Advice(
-                "Give it SaveMode.OVERWRITE, or leave out asFile()", "Name a directory, without a format's suffix");
+                "Give it SaveMode.OVERWRITE, or leave out asFile()",
+                "Name a directory, without a format's suffix, and its format with --format");
         String problem;
         if (file.adds()) {
             problem = "is one file, to which nothing can be added. " + advice + ".";

@@ -211,7 +211,8 @@ final class GrpcServer implements RpcServer {
                     throw RondoException.user(
                             ErrorCode.WRONG_VERSION,
                             "The caller's version of Rondo does not find the secret that this daemon asks for. Upgrade"
-                                    + " the caller, or give it rondo.secrets: see docs/operate/upgrade.md.");
+                                    + " the caller, or set its rondo.secrets to the whole path of ~/.rondo/loopback-secrets."
+                                    + " See docs/operate/security.md#on-one-machine.");
                 }
                 String purpose = call.getMethodDescriptor().getFullMethodName();
                 InetSocketAddress remote =
