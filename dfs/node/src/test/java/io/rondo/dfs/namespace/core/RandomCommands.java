@@ -83,6 +83,7 @@ final class RandomCommands implements CommandFuzz.Commands<NamespaceCommand> {
                 || request instanceof NamespaceRequest.DescribeRing
                 || request instanceof NamespaceRequest.FindLiveChunks
                 || request instanceof NamespaceRequest.FenceIdleWriters
+                || request instanceof NamespaceRequest.DiscardChunks
                 || request instanceof NamespaceRequest.DeleteOrphans);
     }
 }
