@@ -96,6 +96,9 @@ final class Operations {
             FSDataOutputStream out = appends ? subject.append(client, file) : subject.create(client, file, true);
             subject.write(out, bytes);
             subject.close(out);
+            if (appends) {
+                subject.appended(file);
+            }
         });
     }
 

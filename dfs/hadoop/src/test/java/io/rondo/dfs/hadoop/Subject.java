@@ -100,9 +100,12 @@ abstract class Subject implements AutoCloseable {
     }
 
     FSDataOutputStream append(String client, Path path) throws IOException {
-        FSDataOutputStream out = client(client).append(path);
+        return client(client).append(path);
+    }
+
+    /** An append that fails must leave the file's time, whether it fails at its opening or later. */
+    final void appended(Path path) throws IOException {
         untimed.add(inode(admin.getFileStatus(path)));
-        return out;
     }
 
     void write(FSDataOutputStream out, byte[] bytes) throws IOException {
