@@ -164,7 +164,8 @@ class SmallJobCostTest {
         atMost(7, cost.calls("keeper/call"), cost);
         atMost(26, cost.transactions(), cost);
         atMost(7, cost.forces("storage-0"), cost);
-        atMost(19, cost.forces("out"), cost); // three of them for the mark that the output is not yet published
+        // Three are for the mark that the output is not yet published, and eight for emptying _SUCCESS.
+        atMost(27, cost.forces("out"), cost);
     }
 
     private static void atMost(int bound, int count, Cost cost) {
