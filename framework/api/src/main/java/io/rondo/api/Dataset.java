@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>A dataset never changes: each step returns a new one, so the program goes on with what the step returns. A step
- * that leads to no {@link #write} is refused when the program has returned.
+ * whose result is never used, as by {@link #write} or {@code show}, is refused when the program has returned.
  *
  * <p>Any number of steps may start from one dataset, and its records are still computed once. Functions take the value
  * and leave the key, unless their method says otherwise. Any method throws an {@link IllegalPlan} if its step cannot
