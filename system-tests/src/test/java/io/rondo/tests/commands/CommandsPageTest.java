@@ -39,7 +39,7 @@ class CommandsPageTest {
             case "new-job" ->
                 "`bin/new-job DIR` creates a [Maven project with tests](writing-jobs.md#projects-and-tests).";
             case "fs" -> "Hadoop's file system shell. `bin/fs -help` describes its actions.";
-            case "hadoop" -> "Takes the place of [Hadoop's command](../hadoop-jobs.md#the-hadoop-command) in scripts.";
+            case "hadoop" -> "Takes the place of [Hadoop's command](hadoop-jobs.md#the-hadoop-command) in scripts.";
             case "benchmark" ->
                 "Runs the [benchmarks](../internals/benchmarks.md#running-the-benchmarks), in a clone only.";
             default -> {
