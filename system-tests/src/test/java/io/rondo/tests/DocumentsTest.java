@@ -191,7 +191,7 @@ class DocumentsTest {
 
     /** Upgrade steps name the classes that a release has removed. */
     private static boolean isHistory(Path page) {
-        return page.endsWith("CHANGELOG.md") || page.getParent().endsWith("docs/releases");
+        return page.endsWith("CHANGELOG.md");
     }
 
     /** The guide's pages build on each other's programs, which {@link GuideTest} compiles. */
