@@ -1,5 +1,8 @@
 package io.rondo.plan.compress;
 
+import java.util.function.Supplier;
+import java.io.OutputStream;
+import io.rondo.plan.format.FilePieces;
 import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.OutputFormat;
 import io.rondo.api.io.RecordWriter;
@@ -12,7 +15,7 @@ import java.util.Optional;
  *
  * @param compression the name of the compression; {@code none} leaves files uncompressed whatever the settings say
  */
-public record CompressedOutput<K, V>(OutputFormat<K, V> format, String compression) implements OutputFormat<K, V> {
+public record CompressedOutput<K, V>(OutputFormat<K, V> format, String compression) implements FilePieces.Format<K, V> {
     /** Refuses unknown compressions, like {@link Compressions#named}. */
     public CompressedOutput {
         Compressions.named(compression);
@@ -25,13 +28,37 @@ public record CompressedOutput<K, V>(OutputFormat<K, V> format, String compressi
 
     @Override
     public RecordWriter<K, V> open(OutputFile file) throws IOException {
+        return compressing(file, format::open);
+    }
+
+    /** The pieces are compressed when they are joined, since some readers stop at the end of a file's first compressed stream. */
+    @Override
+    public Optional<FilePieces<K, V>> pieces() {
+        return FilePieces.of(format).map(plain -> new FilePieces<>() {
+            @Override
+            public RecordWriter<K, V> open(OutputFile piece, OutputStream notes) throws IOException {
+                return plain.open(piece, notes);
+            }
+
+            @Override
+            public OutputFile join(OutputFile file, Supplier<byte[]> notes) throws IOException {
+                return compressing(file, compressed -> plain.join(compressed, notes));
+            }
+        });
+    }
+
+    private interface Opening<W> {
+        W open(OutputFile file) throws IOException;
+    }
+
+    private <W> W compressing(OutputFile file, Opening<W> writer) throws IOException {
         Optional<Compression> found = Compressions.named(compression);
         if (found.isEmpty()) {
-            return format.open(file);
+            return writer.open(file);
         }
-        OutputFile compressed = new WriteBehind(found.get(), file);
+        OutputFile compressed = found.get() instanceof Gzip gzip ? gzip.compress(file) : new WriteBehind(found.get(), file);
         try {
-            return format.open(compressed);
+            return writer.open(compressed);
         } catch (IOException | RuntimeException | Error e) {
             close(compressed, e);
             throw e;

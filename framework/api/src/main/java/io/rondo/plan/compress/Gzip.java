@@ -4,7 +4,6 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.OutputFile;
 import java.io.IOException;
-import java.util.zip.GZIPOutputStream;
 
 /** The gzip format, implemented with the JDK. */
 final class Gzip implements Compression {
@@ -30,7 +29,6 @@ final class Gzip implements Compression {
 
     @Override
     public OutputFile compress(OutputFile file) throws IOException {
-        // the header has no timestamp, so equal input gives equal bytes
-        return new CompressedOutputFile(file, out -> new GZIPOutputStream(out, 64 << 10));
+        return new GzipOutput(file);
     }
 }

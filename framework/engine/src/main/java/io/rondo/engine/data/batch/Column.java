@@ -220,14 +220,48 @@ public final class Column {
         }
     }
 
-    /** Sets a value of any type, or null, in a column that is not compact. */
+    /** Sets a value of any type, or null. A compact column holds objects from the first value on that has no number. */
     public void set(int row, Object value) {
         if (numbers == null) {
             objects[row] = value;
         } else if (value == null) {
             setNull(row);
-        } else {
+        } else if (compact == null) {
             setNumber(row, number(value));
+        } else {
+            setCompact(row, value);
+        }
+    }
+
+    private void setCompact(int row, Object value) {
+        long number = compact.exactNumber(value, packed);
+        if (number != Compact.UNFIT) {
+            setNumber(row, number);
+            return;
+        }
+        objects = new Object[numbers.length];
+        Arrays.setAll(objects, each -> compact.get(this, each));
+        objects[row] = value;
+        numbers = null;
+        nulls = null;
+        packed = null;
+        compact = null;
+    }
+
+    /** Gives a column of objects a compact form, and forgets its values. */
+    public void makeCompact(Compact form) {
+        numbers = new long[objects.length];
+        objects = null;
+        compact = form;
+        packed = form == Compact.TEXT ? new ByteOutput(numbers.length) : null;
+    }
+
+    /** Forgets the nulls and the compact texts, before a reader sets the rows of another batch. */
+    public void clear() {
+        nulls = null;
+        if (packed != null) {
+            packed.discard();
+            Arrays.fill(numbers, 0);
         }
     }
 

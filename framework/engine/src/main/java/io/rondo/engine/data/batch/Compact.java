@@ -1,5 +1,6 @@
 package io.rondo.engine.data.batch;
 
+import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.Utf8;
 import java.math.BigDecimal;
@@ -110,11 +111,16 @@ public enum Compact {
         return column.isNull(row)
                 ? null
                 : LocalDateTime.of(
-                        day(Math.floorDiv(micros, MICROS_PER_DAY)),
-                        LocalTime.ofNanoOfDay(Math.floorMod(micros, MICROS_PER_DAY) * NANOS_PER_MICRO));
+                        date(micros), LocalTime.ofNanoOfDay(nanoOfDay(micros)));
     }
 
-    private static LocalDate day(long number) {
+    public static long nanoOfDay(long micros) {
+        return Math.floorMod(micros, MICROS_PER_DAY) * NANOS_PER_MICRO;
+    }
+
+    /** The day of a time, in UTC. */
+    public static LocalDate date(long micros) {
+        long number = Math.floorDiv(micros, MICROS_PER_DAY);
         int slot = (int) number & (DAYS.length - 1);
         Day known = DAYS[slot];
         if (known == null || known.number != number) {
@@ -181,6 +187,21 @@ public enum Compact {
         return Column.span(start, out.position);
     }
 
+    /** The number from which the same value would be made again, or {@link #UNFIT}. A text is appended to the bytes. */
+    long exactNumber(Object value, ByteOutput texts) {
+        if (this != TEXT) {
+            return number(value);
+        }
+        int start = texts.position;
+        long span = append((String) value, texts);
+        int length = texts.position - start;
+        // Lone surrogates that stand for bytes may form a character together.
+        return ByteScan.isAscii(texts.bytes, start, texts.position)
+                        || Utf8.decode(texts.bytes, start, length).equals(value)
+                ? span
+                : UNFIT;
+    }
+
     private static long number(Object value) {
         if (value instanceof LocalDateTime time) {
             return micros(time.toEpochSecond(ZoneOffset.UTC), time.get(ChronoField.NANO_OF_SECOND));
@@ -193,7 +214,8 @@ public enum Compact {
                 : UNFIT;
     }
 
-    private static long micros(long seconds, int nanos) {
+    /** The number of a time, or {@link #UNFIT}. */
+    public static long micros(long seconds, int nanos) {
         return Math.abs(seconds) <= MAX_SECONDS && nanos % NANOS_PER_MICRO == 0
                 ? seconds * MICROS_PER_SECOND + nanos / NANOS_PER_MICRO
                 : UNFIT;

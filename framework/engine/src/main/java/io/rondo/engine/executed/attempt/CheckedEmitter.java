@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.attempt;
 
+import io.rondo.engine.executed.io.EncodedRows;
 import io.rondo.api.Emitter;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.batch.BatchWriter;
@@ -80,7 +81,7 @@ public final class CheckedEmitter<K, V> implements Emitter<K, V> {
             fail(failure(attempt, decoded(key), decoded(value), e));
         }
         writing = false;
-        records++;
+        records += value instanceof EncodedRows rows ? rows.count() : 1;
         Interrupts.restore(interrupted);
     }
 

@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.attempt;
 
+import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.api.Emitter;
 import io.rondo.base.lifecycle.HeapReserve;
 import io.rondo.base.lifecycle.TaskStreams;
@@ -372,6 +373,11 @@ public final class TaskAttempt implements TaskHost, Closeable {
         sent.add(new CheckedEmitter<>(
                 attempt, encoding, Work.SORTING, shuffle.format(plan()).isRaw()));
         return sent.get(sent.size() - 1);
+    }
+
+    @Override
+    public BatchWriter guard(Emitter<Object, Object> guarded, BatchWriter encoding, StepTypes types) {
+        return ((CheckedEmitter<Object, Object>) guarded).batches(encoding, types);
     }
 
     @Override

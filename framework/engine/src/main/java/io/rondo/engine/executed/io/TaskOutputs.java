@@ -1,5 +1,9 @@
 package io.rondo.engine.executed.io;
 
+import io.rondo.engine.planned.physical.OperatorKind;
+import java.io.ByteArrayOutputStream;
+import io.rondo.api.io.OutputFile;
+import io.rondo.api.codec.ByteView;
 import io.rondo.api.Emitter;
 import io.rondo.api.Function1;
 import io.rondo.api.io.Attempt;
@@ -77,6 +81,8 @@ public final class TaskOutputs implements Closeable {
                     (OutputPlan<Object, Object>) graph.plan().outputs().get(output);
             if (plan.sink().isPresent()) {
                 open[output] = toSink(output, plan);
+            } else if (joinsPieces()) {
+                open[output] = fromPieces(output, plan);
             } else {
                 open[output] = plan.directory().isPresent() ? toDirectories(output, plan) : toFile(output, plan);
             }
@@ -126,6 +132,33 @@ public final class TaskOutputs implements Closeable {
                         ? Optional.of(new OutputBatches(plan, batches, part.file))
                         : Optional.empty(),
                 () -> release(part.writer, part.file));
+    }
+
+    /** A stage that does so writes nothing else. */
+    private boolean joinsPieces() {
+        return graph.physical().nodesOf(stage).stream().anyMatch(node -> node.operator() == OperatorKind.JOIN_PIECES);
+    }
+
+    /** Its emitter takes {@link EncodedRows}. */
+    private OpenOutput fromPieces(int output, OutputPlan<Object, Object> plan) throws IOException {
+        String name = graph.partName(stage, task, output) + plan.files().orElseThrow().format().suffix();
+        OutputFile file = held(host.create(output, name));
+        ByteArrayOutputStream notes = new ByteArrayOutputStream();
+        OutputFile joined = held(plan.pieces().orElseThrow().join(file, notes::toByteArray));
+        Emitter<Object, Object> emitter = (key, value) -> {
+            EncodedRows rows = (EncodedRows) value;
+            ByteView bytes = rows.bytes();
+            try {
+                if (rows.areNotes()) {
+                    notes.write(bytes.bytes, bytes.offset, bytes.length);
+                } else {
+                    joined.write(bytes.bytes, bytes.offset, bytes.length);
+                }
+            } catch (IOException e) {
+                throw unwritable(plan, e);
+            }
+        };
+        return new OpenOutput(emitter, Optional.empty(), () -> release(joined, file));
     }
 
     private static void write(RecordWriter<Object, Object> writer, Object key, Object value) throws IOException {

@@ -74,6 +74,9 @@ public final class Operators {
             case WRITE ->
                 new SinkOperator(
                         context.host().write(context.action(Action.Write.class).output()), () -> {});
+            case ENCODE_PIECE -> PieceOperators.encode(context);
+            case ENCODE_PIECE_COLUMNS -> PieceOperators.encodeColumns(context);
+            case JOIN_PIECES -> PieceOperators.join(context);
             case WRITE_COLUMNS -> SinkOperator.writingColumns(context);
         };
     }

@@ -42,14 +42,15 @@ class SinkOperator extends ObjectOperator {
 
     /** Writes batches as columns, and gives those that the output cannot take to the node's consumer as records. */
     static BatchOperator writingColumns(OperatorContext context) {
-        Layout in = context.input();
-        BatchOperator singly = context.asObjects(in);
+        BatchOperator singly = context.asObjects(context.input());
         BatchWriter writer = context.host()
                 .batches(context.action(Action.Write.class).output())
                 .orElse(null);
-        if (writer == null) {
-            return singly;
-        }
+        return writer == null ? singly : writingColumns(context, writer, singly);
+    }
+
+    static BatchOperator writingColumns(OperatorContext context, BatchWriter writer, BatchOperator singly) {
+        Layout in = context.input();
         return batch -> {
             Column[] columns = batch.values(in.values());
             if (in.values().nullsAmong(columns) != null) {

@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.operator;
 
+import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
 import io.rondo.engine.data.batch.BatchWriter;
@@ -27,6 +28,9 @@ public interface TaskHost {
 
     /** The emitter of a shuffle's records as user code may get it: it refuses other threads, and keeps its first failure. */
     Emitter<Object, Object> guard(Shuffle shuffle, Emitter<Object, Object> encoding);
+
+    /** Takes batches for the place to which such an emitter writes, with the same checks. */
+    BatchWriter guard(Emitter<Object, Object> guarded, BatchWriter encoding, StepTypes types);
 
     /** Whether the task's records are views of their bytes, which its plan allows and does not demand. */
     boolean passesViews();

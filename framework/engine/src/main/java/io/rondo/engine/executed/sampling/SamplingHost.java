@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.sampling;
 
+import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
 import io.rondo.engine.data.batch.BatchWriter;
@@ -68,6 +69,11 @@ record SamplingHost(JobPlan plan, TaskContext context, KeySample sample) impleme
     @Override
     public boolean passesViews() {
         return false;
+    }
+
+    @Override
+    public BatchWriter guard(Emitter<Object, Object> guarded, BatchWriter encoding, StepTypes types) {
+        return encoding;
     }
 
     @Override

@@ -282,6 +282,20 @@ public final class Chunks {
         return new ByteInput().reset(chunk.bytes, chunk.offset, chunk.length).readLength();
     }
 
+    /** A chunk of bytes that stand for so many rows. It is valid until the buffer is used again. */
+    public static ByteView ofBytes(int rows, byte[] source, int offset, int length, ByteOutput buffer) {
+        begin(rows, buffer);
+        buffer.write(source, offset, length);
+        return end(buffer);
+    }
+
+    /** The bytes of such a chunk. */
+    public static ByteView bytesOf(ByteView chunk) {
+        ByteInput in = new ByteInput().reset(chunk.bytes, chunk.offset, chunk.length);
+        in.readLength();
+        return new ByteView().set(chunk.bytes, in.position, in.limit - in.position - Long.BYTES);
+    }
+
     /** The number of records that a chunk's rows stand for. */
     public static int recordsOf(ByteView chunk) {
         long end = (long) LONGS.get(chunk.bytes, chunk.offset + chunk.length - Long.BYTES);

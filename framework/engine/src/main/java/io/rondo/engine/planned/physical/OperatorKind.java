@@ -104,7 +104,12 @@ public enum OperatorKind {
     /** Scatters one side of an as-of join, under keys of the join's key, the time and the side. */
     ASOF_SCATTER(Takes.COLUMNS),
     /** Matches the two sides in sorted batches. */
-    ASOF_JOIN(Takes.BORROWED_OBJECTS);
+    ASOF_JOIN(Takes.BORROWED_OBJECTS),
+    /** Encodes the task's piece of a single file, and leaves its bytes as chunks. */
+    ENCODE_PIECE(Takes.BORROWED_OBJECTS),
+    ENCODE_PIECE_COLUMNS(Takes.COLUMNS),
+    /** Writes such chunks to their file. */
+    JOIN_PIECES(Takes.BORROWED_OBJECTS);
 
     /** The form in which an operator gets the rows of the node before it. */
     public enum Takes {

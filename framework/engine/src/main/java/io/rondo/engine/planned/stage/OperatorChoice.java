@@ -166,7 +166,7 @@ final class OperatorChoice {
     private void receive(LogicalNode node, Operation.Receive receive) {
         Step step = node.step();
         Shuffle shuffle = receive.shuffle();
-        if (shuffle.inChunks() && !(step.action() instanceof Action.Join)) {
+        if (shuffle.inChunks() && !(step.action() instanceof Action.Join) && !writesPieces(step)) {
             NodeDraft decoding = step.action() instanceof Action.Gather
                     ? finalFold(node, shuffle)
                     : wiring.add(node, OperatorKind.RELEASE_COLUMNS).leaving(before(step));
@@ -317,6 +317,11 @@ final class OperatorChoice {
             wiring.feed(node, layouts.isFolded(step) ? send : foldBefore(node, shuffle, send));
         } else if (step.action() instanceof Action.Join) {
             joins.send(node, shuffle, send);
+        } else if (writesPieces(step)) {
+            NodeDraft encode = writesBatches(node)
+                    ? wiring.add(node, OperatorKind.ENCODE_PIECE_COLUMNS).taking(before(step))
+                    : wiring.add(node, OperatorKind.ENCODE_PIECE);
+            wiring.feed(node, encode.with(shuffle).into(send));
         } else {
             wiring.feed(
                     node,
@@ -361,13 +366,27 @@ final class OperatorChoice {
         return asTheyLie ? fold : wiring.collector(node, fold);
     }
 
+    /** Whether the shuffle of a step, if it has one, carries the bytes of a single file. */
+    private boolean writesPieces(Step step) {
+        return step.action() instanceof Action.Write write
+                && plan.outputs().get(write.output()).pieces().isPresent();
+    }
+
+    private boolean writesBatches(LogicalNode node) {
+        return wiring.getsColumns(node) && hasRecords(layouts.before(node.step(), 0));
+    }
+
     private void write(LogicalNode node) {
         Step step = node.step();
+        NodeDraft producer = wiring.producer(node);
+        if (writesPieces(step) && producer.step == step && producer.operator == OperatorKind.RECEIVE) {
+            wiring.feed(node, wiring.add(node, OperatorKind.JOIN_PIECES));
+            return;
+        }
         NodeDraft write = wiring.add(node, OperatorKind.WRITE);
-        boolean batches = wiring.getsColumns(node) && hasRecords(layouts.before(step, 0));
         wiring.feed(
                 node,
-                batches
+                writesBatches(node)
                         ? wiring.add(node, OperatorKind.WRITE_COLUMNS)
                                 .taking(before(step))
                                 .into(write)

@@ -74,7 +74,9 @@ final class StageCutter {
             graph.lookups.put(step.id(), graph.send(step, 0, input(step, 0), 1));
             return null;
         } else if (action instanceof Action.Write write) {
-            PlacedNode rows = holdsColumnsForFile(plan.input(step, 0))
+            boolean isOneFile = holdsColumnsForFile(plan.input(step, 0))
+                    || plan.outputs().get(write.output()).pieces().isPresent();
+            PlacedNode rows = isOneFile && !isOneTask(input(step, 0))
                     ? graph.receive(step, graph.sendInChunks(step, 0, input(step, 0), 1))
                     : withLookups(step);
             graph.add(step, new Operation.Write(write.output()), rows)
@@ -167,8 +169,11 @@ final class StageCutter {
 
     private PlacedNode inOneTask(Step step) {
         PlacedNode input = input(step, 0);
-        boolean isOne = input.stages().stream().mapToInt(stage -> stage.tasks).sum() == 1;
-        return isOne ? input : graph.hold(step, input, 1);
+        return isOneTask(input) ? input : graph.hold(step, input, 1);
+    }
+
+    private static boolean isOneTask(PlacedNode node) {
+        return node.stages().stream().mapToInt(stage -> stage.tasks).sum() == 1;
     }
 
     /** Records from one shuffle keep its partitions, which the program may have chosen. */

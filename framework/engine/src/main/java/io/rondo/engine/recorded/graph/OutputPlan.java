@@ -1,5 +1,6 @@
 package io.rondo.engine.recorded.graph;
 
+import io.rondo.plan.format.FilePieces;
 import io.rondo.api.Function1;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Output;
@@ -53,5 +54,10 @@ public record OutputPlan<K, V>(
     /** Empty if it goes to files. */
     public Optional<Sink<K, V>> sink() {
         return destination instanceof Sink<K, V> sink ? Optional.of(sink) : Optional.empty();
+    }
+
+    /** Empty unless it is a single file of which each task can encode a piece. */
+    public Optional<FilePieces<?, ?>> pieces() {
+        return files().filter(Output::singleFile).flatMap(file -> FilePieces.of(file.format()));
     }
 }

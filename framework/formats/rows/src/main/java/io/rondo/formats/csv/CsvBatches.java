@@ -84,7 +84,7 @@ final class CsvBatches implements SliceBatches {
         }
     }
 
-    List<String> names() {
+    private List<String> names() {
         return dialect.header().names();
     }
 
@@ -262,6 +262,7 @@ final class CsvBatches implements SliceBatches {
         if (parsers[field] == null) {
             parsers[field] = new CsvColumn(scanner, dialect, laterMark, field, name(field), columns[field]);
         }
+        parsers[field].beginBatch(slice.length());
         int left = parsers[field].parsePlain(text.bytes(), rows, count, keeps, bounds, others);
         parsers[field].parse(text.bytes(), others, left, recodes ? source.charset() : null, badRows);
     }

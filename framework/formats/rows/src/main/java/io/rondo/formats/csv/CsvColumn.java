@@ -69,6 +69,12 @@ final class CsvColumn {
         ofCharacter = column.objects == null || values.hasPlainForm() || values.holdsBytes() ? null : new Object[ASCII];
     }
 
+    /** As {@link TextColumn#beginBatch}. */
+    void beginBatch(long sliceBytes) {
+        values.beginBatch(sliceBytes);
+        hasCharacters &= column.objects != null;
+    }
+
     /**
      * Begins to fill the column for some rows of the scanner's batch, and returns how many are left for {@link #parse}.
      *
@@ -77,7 +83,6 @@ final class CsvColumn {
      * @param others gets the rows that are left
      */
     int parsePlain(byte[] bytes, int[] rows, int count, boolean keeps, int[] bounds, int[] others) {
-        column.nulls = null;
         if (!plainFirst && !hasCharacters) {
             System.arraycopy(rows, 0, others, 0, count);
             return count;
@@ -152,7 +157,7 @@ final class CsvColumn {
             column.set(row, null);
         } else {
             values.set(row, bytes, start, end);
-            if (asItStands && ofCharacter != null && isCharacter(bytes, start, end)) {
+            if (asItStands && ofCharacter != null && column.objects != null && isCharacter(bytes, start, end)) {
                 ofCharacter[bytes[start]] = column.objects[row];
                 hasCharacters = true;
             }

@@ -39,6 +39,17 @@ public record CsvEncoding(CsvOptions options) implements RowEncoding {
         return new CsvLines(type, options, out);
     }
 
+    /** Another character set may have a state, or begin each piece with a byte order mark. */
+    @Override
+    public boolean hasPieces() {
+        return !options.gives(CsvOption.CHARSET);
+    }
+
+    @Override
+    public RowEncoding.Rows openPiece(RowType<?> type, OutputStream out, OutputStream notes) {
+        return new CsvLines(type, options, out).withoutHead();
+    }
+
     @Override
     public Columns columns(InputFile file, FileSlice whole) throws IOException {
         if (!options.header()) {

@@ -35,8 +35,12 @@ public final class CsvInput<R> extends RowInput<R> implements Configurable<Long,
         if (!options.header()) {
             return List.of();
         }
-        try (CsvBatches head = new CsvBatches(file, whole, columns, options)) {
-            return head.names();
+        try (var source = new CsvSource(file, whole)) {
+            var head = new CsvHead(source.head(options), source.charset());
+            return new HeaderSearch(head, options, columns, DialectSearch.begin(head, options))
+                    .find()
+                    .header()
+                    .names();
         }
     }
 

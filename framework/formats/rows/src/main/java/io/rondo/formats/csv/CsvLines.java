@@ -45,7 +45,7 @@ final class CsvLines implements RowEncoding.RowByRow {
     private final List<Function<Object, String>> printers = new ArrayList<>();
 
     private final boolean forSpreadsheets;
-    /** Whether the dialect is one in which even a number may need quotes. */
+    /** Whether the dialect is one in which even a number or a time may need quotes. */
     private final boolean quotesNumbers;
     /** By byte: whether a field that contains it needs quotes. */
     private final boolean[] reserved = new boolean[256];
@@ -83,8 +83,7 @@ final class CsvLines implements RowEncoding.RowByRow {
         quotesNumbers = nullText.length > 0
                 || !options.others().isEmpty()
                 || Character.isLetterOrDigit(delimiter)
-                || delimiter == '.'
-                || delimiter == '-';
+                || ".-:+".indexOf(delimiter) >= 0;
         // A spreadsheet may cut a line at another delimiter than the file's.
         String special = forSpreadsheets ? "\r\n,;\t" : "\r\n";
         for (int i = 0; i < special.length(); i++) {
@@ -113,6 +112,12 @@ final class CsvLines implements RowEncoding.RowByRow {
             }
             headerLine = types.length > 1 ? Arrays.copyOfRange(lines.bytes, start, lines.position) : headerLine;
         }
+    }
+
+    /** Leaves out what precedes the rows. To be called before the first. */
+    CsvLines withoutHead() {
+        lines.position = 0;
+        return this;
     }
 
     /** Most readers drop a blank line. In a column of text, the quotes would stand for the empty text. */
@@ -154,6 +159,8 @@ final class CsvLines implements RowEncoding.RowByRow {
                 int start = lines.position;
                 lines.write(column.packed.bytes, column.start(row), column.length(row));
                 endValue(start, i, false);
+            } else if (column.compact != null && column.compact != Compact.TEXT && !quotesNumbers && !quotesAll) {
+                ValueText.writeCompact(column, row, lines);
             } else if (column.numbers == null || column.compact != null) {
                 writeObject(column.get(row, types[i].javaClass()), i);
             } else {
@@ -178,6 +185,7 @@ final class CsvLines implements RowEncoding.RowByRow {
         switch (types[field].kind()) {
             case BYTE, SHORT, INT, LONG -> ValueText.writeLong(number, lines);
             case DOUBLE -> ValueText.writeDouble(Double.longBitsToDouble(number), lines);
+            case BOOLEAN -> ValueText.writeBoolean(number != 0, lines);
             default -> {
                 writeObject(Column.box(number, types[field].javaClass()), field);
                 return;

@@ -220,6 +220,13 @@ final class RowCheck {
         String delimiter = Pattern.quote(String.valueOf(syntax.delimiter()));
         for (int at = scanner.start(row), end = scanner.end(row), feed; at < end; at = feed + 1) {
             feed = ByteScan.indexOf('\n', bytes, at, text.end());
+            int fields = 1;
+            for (int i = at; i < feed; i++) {
+                fields += bytes[i] == syntax.delimiter() ? 1 : 0;
+            }
+            if (fields != header.width() && fields > 1 && bytes[at] > ' ') { // the usual case, which needs no strings
+                return false;
+            }
             String line = charset.decode(bytes, at, feed);
             if (!line.isBlank()
                     && (line.indexOf(syntax.delimiter()) < 0

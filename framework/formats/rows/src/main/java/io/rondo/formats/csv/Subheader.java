@@ -26,7 +26,9 @@ final class Subheader {
     private Subheader() {}
 
     static boolean isMissing(String text) {
-        return MISSING.matcher(text).matches();
+        char first = text.isEmpty() ? ' ' : text.charAt(0);
+        return (!Character.isLetterOrDigit(first) || first == 'n' || first == 'N')
+                && MISSING.matcher(text).matches();
     }
 
     /** How many of the rows below a header are no data. */

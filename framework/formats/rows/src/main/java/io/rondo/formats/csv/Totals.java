@@ -19,6 +19,8 @@ public final class Totals {
     private static final Pattern SYMBOLS = Pattern.compile("[\\p{Sc}\\p{Z}%'\u2019]");
     private static final Pattern NUMBER = Pattern.compile("[-+]?[\\d.,]{1,40}([eE][-+]?\\d{1,2})?");
 
+    private static final int MAX_PLAIN_LENGTH = 20;
+
     /** So many rows are added up in any case. */
     private static final int FIRST_ROWS = 100;
 
@@ -61,7 +63,7 @@ public final class Totals {
         }
 
         void add(String text) {
-            anyEmpty |= Subheader.isMissing(text);
+            anyEmpty = anyEmpty || Subheader.isMissing(text);
             anyWord = anyWord || isWord(text);
             BigDecimal number = total == null ? null : number(text, style);
             if (number != null) {
@@ -129,11 +131,30 @@ public final class Totals {
     }
 
     private static boolean isWord(String text) {
-        return text.chars().noneMatch(Character::isDigit) && !Subheader.isMissing(text);
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isDigit(text.charAt(i))) {
+                return false;
+            }
+        }
+        return !Subheader.isMissing(text);
+    }
+
+    /** Whether a text is a few digits with at most one point among them. Each small file has hundreds, which need no pattern. */
+    private static boolean isPlain(String text) {
+        int point = text.indexOf('.', 1);
+        boolean plain = !text.isEmpty() && text.length() <= MAX_PLAIN_LENGTH;
+        for (int i = 0; plain && i < text.length(); i++) {
+            plain = i == point || (text.charAt(i) >= '0' && text.charAt(i) <= '9');
+        }
+        return plain;
     }
 
     /** Null for 0, and for what is no number. */
     private static BigDecimal number(String text, NumberStyle style) {
+        if (isPlain(text) && (style == NumberStyle.USUAL || style == NumberStyle.POINT)) {
+            var number = new BigDecimal(text);
+            return number.signum() == 0 ? null : number;
+        }
         String bare = SYMBOLS.matcher(text).replaceAll("");
         if (!NUMBER.matcher(bare).matches()) {
             return null;
@@ -154,7 +175,7 @@ public final class Totals {
      * @param row if it has several cells and all are blank, it counts as a line of a footer
      */
     public boolean add(List<String> row, long line) {
-        if (row.stream().allMatch(String::isBlank)) {
+        if ((row.isEmpty() || row.get(0).isBlank()) && row.stream().allMatch(String::isBlank)) {
             footer += row.size() > 1 ? 1 : 0;
             return true;
         }

@@ -57,6 +57,24 @@ public interface RowEncoding {
     /** Begins a file. The stream is buffered, and the caller flushes it. */
     Rows open(RowType<?> type, OutputStream out) throws IOException;
 
+    /** Whether {@link #openPiece} works. */
+    default boolean hasPieces() {
+        return false;
+    }
+
+    /** Begins a {@linkplain io.rondo.plan.format.FilePieces piece} of a file: rows without the file's head and tail. */
+    default Rows openPiece(RowType<?> type, OutputStream out, OutputStream notes) throws IOException {
+        return open(type, out);
+    }
+
+    /** Writes what precedes the pieces. */
+    default void writeHead(RowType<?> type, OutputStream out) throws IOException {
+        open(type, out).finish();
+    }
+
+    /** Writes what follows the pieces that have left these notes. */
+    default void writeTail(RowType<?> type, byte[] notes, OutputStream out) throws IOException {}
+
     /**
      * @param words equal for files that fit together
      * @param shape empty if the file declares no types

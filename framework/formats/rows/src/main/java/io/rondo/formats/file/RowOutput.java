@@ -1,5 +1,7 @@
 package io.rondo.formats.file;
 
+import java.util.function.Supplier;
+import io.rondo.plan.format.FilePieces;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.OutputFile;
@@ -31,7 +33,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Writes values that are records, and drops the keys. Whatever its type says, it takes beans and data classes too. */
-public final class RowOutput implements OutputFormat<Object, Record>, ColumnCheck, TakesRowsInAnyOrder {
+public final class RowOutput implements FilePieces.Format<Object, Record>, ColumnCheck, TakesRowsInAnyOrder {
     private final RowEncoding encoding;
     /** Null if the program does not show the class. The first record of each file then does. */
     private final RowType<?> declared;
@@ -85,7 +87,47 @@ public final class RowOutput implements OutputFormat<Object, Record>, ColumnChec
 
     @Override
     public RecordWriter<Object, Record> open(OutputFile file) {
-        return declared == null || declared.converts() ? new PartWriter<>(file) : new BatchPartWriter<>(file);
+        return writer(file, encoding::open);
+    }
+
+    private RecordWriter<Object, Record> writer(OutputFile file, Opening opening) {
+        return declared == null || declared.converts() ? new PartWriter<>(file, opening) : new BatchPartWriter<>(file, opening);
+    }
+
+    @Override
+    public Optional<FilePieces<Object, Record>> pieces() {
+        return declared != null && encoding.hasPieces() ? Optional.of(new Pieces()) : Optional.empty();
+    }
+
+    private final class Pieces implements FilePieces<Object, Record> {
+        @Override
+        public RecordWriter<Object, Record> open(OutputFile piece, OutputStream notes) {
+            return writer(piece, (type, out) -> encoding.openPiece(type, out, notes));
+        }
+
+        @Override
+        public OutputFile join(OutputFile file, Supplier<byte[]> notes) throws IOException {
+            OutputStream out = FileStreams.appending(file);
+            encoding.writeHead(declared, out);
+            return new OutputFile() {
+                @Override
+                public void write(byte[] source, int offset, int length) throws IOException {
+                    out.write(source, offset, length);
+                }
+
+                @Override
+                public void close() throws IOException {
+                    try (file) {
+                        encoding.writeTail(declared, notes.get(), out);
+                        out.flush();
+                    }
+                }
+            };
+        }
+    }
+
+    private interface Opening {
+        RowEncoding.Rows open(RowType<?> type, OutputStream out) throws IOException;
     }
 
     @Override
@@ -221,8 +263,8 @@ public final class RowOutput implements OutputFormat<Object, Record>, ColumnChec
 
     /** Batches need the class of their rows to be known. */
     private final class BatchPartWriter<R> extends PartWriter<R> implements BatchWriter {
-        BatchPartWriter(OutputFile file) {
-            super(file);
+        BatchPartWriter(OutputFile file, Opening opening) {
+            super(file, opening);
         }
 
         @Override
@@ -241,6 +283,7 @@ public final class RowOutput implements OutputFormat<Object, Record>, ColumnChec
         private static final int[] ONLY_ROW = {0};
 
         private final OutputFile file;
+        private final Opening opening;
         private final OutputStream out;
         private RowType<?> type = declared;
         private RowEncoding.Rows rows;
@@ -255,7 +298,8 @@ public final class RowOutput implements OutputFormat<Object, Record>, ColumnChec
 
         private boolean closed;
 
-        PartWriter(OutputFile file) {
+        PartWriter(OutputFile file, Opening opening) {
+            this.opening = opening;
             this.file = file;
             this.out = FileStreams.appending(file);
         }
@@ -332,7 +376,7 @@ public final class RowOutput implements OutputFormat<Object, Record>, ColumnChec
 
         private RowEncoding.Rows rows() throws IOException {
             if (rows == null) {
-                rows = encoding.open(type, out);
+                rows = opening.open(type, out);
             }
             return rows;
         }

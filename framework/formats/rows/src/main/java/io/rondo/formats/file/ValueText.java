@@ -1,5 +1,12 @@
 package io.rondo.formats.file;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.nio.ByteOrder;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.StoredValues;
 import io.rondo.plan.bytes.ByteOutput;
@@ -22,16 +29,31 @@ public final class ValueText {
     private static final int MAX_YEAR = 9999;
     private static final int MAX_LONG_DIGITS = 19;
 
+    private static final byte[] BOOLEANS = "truefalse".getBytes(StandardCharsets.US_ASCII);
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
+    private static final int WHOLE_SECONDS_LENGTH = "2024-01-31T12:00:00".length();
+    private static final VarHandle CHARS = MethodHandles.byteArrayViewVarHandle(char[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long[] POWERS_OF_TEN = new long[MAX_LONG_DIGITS];
+
+    /** The two digits of each number below a hundred, the first in the lower byte. */
+    private static final char[] PAIRS = new char[100];
+
+    static {
+        Arrays.setAll(POWERS_OF_TEN, power -> power == 0 ? 1 : 10 * POWERS_OF_TEN[power - 1]);
+        for (int i = 0; i < PAIRS.length; i++) {
+            PAIRS[i] = (char) (('0' + i / 10) | ('0' + i % 10) << Byte.SIZE);
+        }
+    }
+
     private ValueText() {}
 
     /** Writes any value that is not null. Bytes of an input that were not UTF-8 are restored. */
     public static void write(Object value, ByteOutput out) {
-        if (value instanceof LocalDate date && date.getYear() >= 0 && date.getYear() <= MAX_YEAR) {
+        if (value instanceof LocalDate date && hasPlainYear(date)) {
             writeDate(date, out);
-        } else if (value instanceof LocalDateTime time && time.getYear() >= 0 && time.getYear() <= MAX_YEAR) {
-            writeDate(time.toLocalDate(), out);
-            out.writeByte('T');
-            writeTime(time.toLocalTime(), out);
+        } else if (value instanceof LocalDateTime time && hasPlainYear(time.toLocalDate())) {
+            writeDateTime(time.toLocalDate(), time.toLocalTime().toNanoOfDay(), out);
         } else if (value instanceof BigDecimal number
                 && number.scale() >= 0
                 && Math.max(number.scale(), number.precision()) < MAX_LONG_DIGITS) {
@@ -41,31 +63,53 @@ public final class ValueText {
         }
     }
 
-    private static void writeDate(LocalDate date, ByteOutput out) {
-        digits(date.getYear(), 4, out);
-        out.writeByte('-');
-        digits(date.getMonthValue(), 2, out);
-        out.writeByte('-');
-        digits(date.getDayOfMonth(), 2, out);
+    /** The same for a row of a compact column of decimals or times, which is not null. */
+    public static void writeCompact(Column column, int row, ByteOutput out) {
+        long number = column.numbers[row];
+        if (column.compact == Compact.DECIMAL && Compact.scale(number) < MAX_LONG_DIGITS) {
+            writeDecimal(Compact.unscaled(number), Compact.scale(number), out);
+        } else if (!column.compact.isOrdered() || !hasPlainYear(Compact.date(number))) {
+            write(column.get(row, Object.class), out);
+        } else {
+            int start = out.position;
+            writeDateTime(Compact.date(number), Compact.nanoOfDay(number), out);
+            if (column.compact == Compact.INSTANT) {
+                int decimals = out.position - start - WHOLE_SECONDS_LENGTH - 1;
+                digits(0, decimals < 0 ? 0 : Math.floorMod(-decimals, 3), out); // Instant has them in threes
+                out.writeByte('Z');
+            }
+        }
     }
 
-    private static void writeTime(LocalTime time, ByteOutput out) {
-        digits(time.getHour(), 2, out);
-        out.writeByte(':');
-        digits(time.getMinute(), 2, out);
-        out.writeByte(':');
-        digits(time.getSecond(), 2, out);
-        int nanos = time.getNano();
-        if (nanos > 0) {
-            writeFraction(nanos, NANO_DIGITS, out);
+    private static boolean hasPlainYear(LocalDate date) {
+        return date.getYear() >= 0 && date.getYear() <= MAX_YEAR;
+    }
+
+    private static void writeDate(LocalDate date, ByteOutput out) {
+        digits(date.getYear() / 100, 2, out);
+        writePairs(date.getYear() % 100, '-', date.getMonthValue(), date.getDayOfMonth(), out);
+    }
+
+    private static void writeDateTime(LocalDate date, long nanoOfDay, ByteOutput out) {
+        writeDate(date, out);
+        out.writeByte('T');
+        int seconds = (int) (nanoOfDay / NANOS_PER_SECOND);
+        writePairs(seconds / 3600, ':', seconds / 60 % 60, seconds % 60, out);
+        if (nanoOfDay > seconds * NANOS_PER_SECOND) {
+            writeFraction(nanoOfDay - seconds * NANOS_PER_SECOND, NANO_DIGITS, out);
         }
+    }
+
+    /** Writes three numbers of two digits with a sign between them, which are eight bytes. */
+    private static void writePairs(int first, char sign, int second, int third, ByteOutput out) {
+        long text = PAIRS[first] | (long) sign << 16 | (long) PAIRS[second] << 24 | (long) sign << 40 | (long) PAIRS[third] << 48;
+        out.ensure(Long.BYTES);
+        LONGS.set(out.bytes, out.position, text);
+        out.position += Long.BYTES;
     }
 
     private static void writeDecimal(long unscaled, int scale, ByteOutput out) {
-        long unit = 1;
-        for (int i = 0; i < scale; i++) {
-            unit *= 10;
-        }
+        long unit = POWERS_OF_TEN[scale];
         if (unscaled < 0) {
             out.writeByte('-');
         }
@@ -85,6 +129,10 @@ public final class ValueText {
         }
     }
 
+    public static void writeBoolean(boolean value, ByteOutput out) {
+        out.write(BOOLEANS, value ? 0 : 4, value ? 4 : 5);
+    }
+
     public static void writeLong(long value, ByteOutput out) {
         if (value == Long.MIN_VALUE) {
             write(value, out);
@@ -94,10 +142,9 @@ public final class ValueText {
             out.writeByte('-');
         }
         long magnitude = Math.abs(value);
-        int count = 1;
-        for (long limit = 10; count < MAX_LONG_DIGITS && magnitude >= limit; limit *= 10) {
-            count++;
-        }
+        // The bits tell the number of digits, or one less: 1233 / 4096 is the logarithm of two.
+        int fewest = (Long.SIZE - Long.numberOfLeadingZeros(magnitude | 1)) * 1233 >>> 12;
+        int count = (magnitude | 1) >= POWERS_OF_TEN[fewest] ? fewest + 1 : fewest;
         digits(magnitude, count, out);
     }
 
@@ -133,10 +180,15 @@ public final class ValueText {
     /** Writes the last {@code count} digits of a number that is not negative. */
     private static void digits(long number, int count, ByteOutput out) {
         out.ensure(count);
+        byte[] bytes = out.bytes;
         long rest = number;
-        for (int at = out.position + count - 1; at >= out.position; at--) {
-            out.bytes[at] = (byte) ('0' + rest % 10);
-            rest /= 10;
+        int at = out.position + count;
+        for (; at - out.position >= 2; rest /= 100) {
+            at -= 2;
+            CHARS.set(bytes, at, PAIRS[(int) (rest % 100)]);
+        }
+        if (at > out.position) {
+            bytes[at - 1] = (byte) ('0' + rest % 10);
         }
         out.position += count;
     }

@@ -84,7 +84,7 @@ final class JsonBatches implements SliceBatches {
             refuseMisspelling();
             return -1;
         }
-        objects.clear();
+        objects.beginBatch(file.slice().length());
         int count = 0;
         for (int row = 0; row < Column.BATCH_ROWS; row++) {
             try {

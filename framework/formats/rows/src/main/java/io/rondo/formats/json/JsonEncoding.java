@@ -19,7 +19,12 @@ public record JsonEncoding(boolean nullForNonFinite) implements RowEncoding {
     }
 
     @Override
-    public RowEncoding.Rows open(RowType<?> type, OutputStream out) throws IOException {
+    public boolean hasPieces() {
+        return true;
+    }
+
+    @Override
+    public RowEncoding.Rows open(RowType<?> type, OutputStream out) {
         return new JsonLines(type, nullForNonFinite, out);
     }
 }

@@ -1,5 +1,7 @@
 package io.rondo.formats.json;
 
+import io.rondo.engine.data.loop.RowGetter;
+import io.rondo.engine.data.loop.Shape;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -77,6 +79,11 @@ final class JsonObjects {
 
     private final BadValue[] failures;
 
+    /** Makes a nested record that is plain from these columns, without reflection. Both are null for any other. */
+    private RowGetter builder;
+
+    private Column[] withPresence;
+
     /** @param selected the fields whose values are needed; the others are only checked */
     JsonObjects(RowType<?> type, BitSet selected, int rows) {
         this.type = type;
@@ -110,10 +117,14 @@ final class JsonObjects {
         return columns[field];
     }
 
-    /** Begins a batch. */
-    void clear() {
-        for (Column column : columns) {
-            column.nulls = null;
+    /** As {@link TextColumn#beginBatch}. */
+    void beginBatch(long sliceBytes) {
+        for (int field = 0; field < columns.length; field++) {
+            if (texts[field] != null) {
+                texts[field].beginBatch(sliceBytes);
+            } else {
+                columns[field].clear();
+            }
         }
     }
 
@@ -379,11 +390,29 @@ final class JsonObjects {
     private static JsonObjects ofSingleRecords(RowType<?> type) {
         var all = new BitSet();
         all.set(0, type.fields().size());
-        return new JsonObjects(type, all, 1);
+        JsonObjects single = new JsonObjects(type, all, 1);
+        if (!type.runsCode() && !type.converts() && Shape.of(type.javaClass()).isRecord()) {
+            single.builder = Shape.of(type.javaClass()).getter();
+            single.withPresence = Arrays.copyOf(single.columns, single.columns.length + 1);
+        }
+        return single;
+    }
+
+    private boolean lacksPrimitive() {
+        for (int field = 0; field < columns.length; field++) {
+            if (columns[field].isNull(0) && !type.fields().get(field).type().nullable()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The record of the first row. */
     Object record() {
+        if (builder != null && !lacksPrimitive()) {
+            builder.bind(withPresence);
+            return builder.get(0);
+        }
         Object[] values = new Object[columns.length];
         for (int field = 0; field < values.length; field++) {
             values[field] = columns[field].get(0, classes[field]);

@@ -41,6 +41,9 @@ final class LineTokens {
     /** Whether that text is ASCII without escapes. */
     boolean plain;
 
+    /** Whether it has an escape. */
+    boolean escaped;
+
     LineTokens(StreamReadConstraints limits) {
         maxString = limits.getMaxStringLength();
         maxName = Math.min(maxString, limits.getMaxNameLength());
@@ -86,6 +89,7 @@ final class LineTokens {
         };
         end = at;
         plain = true;
+        escaped = false;
         require(end - start <= maxNumber);
         return token;
     }
@@ -169,6 +173,7 @@ final class LineTokens {
         int next = at + 1;
         start = next;
         plain = true;
+        escaped = false;
         while (true) {
             long stops = stops(ByteScan.word(line, next));
             if (stops == 0) {
@@ -199,6 +204,7 @@ final class LineTokens {
     private int afterSpecial(int from) {
         plain = false;
         if (bytes[from] == '\\') {
+            escaped = true;
             return afterEscape(from);
         }
         require(bytes[from] < 0); // and so no control character

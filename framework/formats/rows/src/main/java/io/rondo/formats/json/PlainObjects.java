@@ -13,7 +13,7 @@ import io.rondo.formats.text.TextColumn;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ final class PlainObjects implements LineRows.Shortcut {
     private final RowType<?> type;
     private final LineTokens tokens;
     private final MemberOrder members;
-    private final Map<RowType<?>, PlainObjects> nested = new HashMap<>();
+    private final IdentityHashMap<RowType<?>, PlainObjects> nested = new IdentityHashMap<>();
 
     /** By field: the reader of its value if that is a record, or else null. */
     private final PlainObjects[] records;
@@ -83,8 +83,9 @@ final class PlainObjects implements LineRows.Shortcut {
             }
             TextColumn text = objects.textColumn(field, token);
             if (text != null
-                    && tokens.plain
-                    && tokens.end - tokens.start <= JsonObjects.SHORT_TEXT
+                    && (text.holdsStrings()
+                            ? !tokens.escaped
+                            : tokens.plain && tokens.end - tokens.start <= JsonObjects.SHORT_TEXT)
                     && !JsonObjects.isNegativeZero(token, tokens.bytes, tokens.start)) {
                 text.set(row, tokens.bytes, tokens.start, tokens.end);
             } else if (token == JsonToken.START_OBJECT && records[field] != null) {
@@ -145,6 +146,7 @@ final class PlainObjects implements LineRows.Shortcut {
     }
 
     private PlainObjects nested(RowType<?> record) {
-        return nested.computeIfAbsent(record, key -> new PlainObjects(objects.nested(key), tokens));
+        PlainObjects known = nested.get(record);
+        return known != null ? known : nested.computeIfAbsent(record, key -> new PlainObjects(objects.nested(key), tokens));
     }
 }

@@ -1,5 +1,6 @@
 package io.rondo.formats.parquet;
 
+import io.rondo.formats.parquet.write.FileLayout;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.RowEncoding;
@@ -36,6 +37,26 @@ public record ParquetEncoding(String compression, long rowGroupBytes) implements
     @Override
     public RowEncoding.Rows open(RowType<?> type, OutputStream out) throws IOException {
         return new RowGroupWriter(type, compression, rowGroupBytes, out);
+    }
+
+    @Override
+    public boolean hasPieces() {
+        return true;
+    }
+
+    @Override
+    public RowEncoding.Rows openPiece(RowType<?> type, OutputStream out, OutputStream notes) {
+        return RowGroupWriter.ofPiece(type, compression, rowGroupBytes, out, notes);
+    }
+
+    @Override
+    public void writeHead(RowType<?> type, OutputStream out) throws IOException {
+        FileLayout.writeHead(out);
+    }
+
+    @Override
+    public void writeTail(RowType<?> type, byte[] notes, OutputStream out) throws IOException {
+        FileLayout.writeTail(type, compression, notes, out);
     }
 
     @Override

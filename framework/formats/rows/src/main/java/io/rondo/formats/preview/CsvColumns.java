@@ -96,8 +96,9 @@ class CsvColumns extends GuessedSample<List<String>> {
             TypeGuess guess = guesses.computeIfAbsent(
                     header.get(i), name -> new TypeGuess(hasDecimalCommas(), request.lossless()));
             for (List<String> row : rows) {
-                guess.add(row.get(i), numbers);
-                examples.add(header.get(i), row.get(i));
+                if (guess.add(row.get(i), numbers)) {
+                    examples.add(header.get(i), row.get(i));
+                }
             }
         }
         for (int row = 0; row < rows.size() && showsMore(); row++) {

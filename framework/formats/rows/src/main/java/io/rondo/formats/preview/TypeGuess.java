@@ -16,7 +16,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -77,9 +77,9 @@ final class TypeGuess {
             "time",
             ".*:.*");
 
-    private record Candidate(ScalarType parser, Pattern usual) {
-        boolean isTime() {
-            return parser.javaClass().getPackageName().equals("java.time");
+    private record Candidate(ScalarType parser, Pattern usual, boolean isTime) {
+        Candidate(ScalarType parser, Pattern usual) {
+            this(parser, usual, parser.javaClass().getPackageName().equals("java.time"));
         }
     }
 
@@ -102,14 +102,15 @@ final class TypeGuess {
     private final SeenForms seen = new SeenForms();
     private final AmountGuess amounts = new AmountGuess();
     private final Set<String> flags = new HashSet<>();
+    private final Set<String> flagTexts = new HashSet<>();
 
     private final boolean lossless;
 
     /** The first text that each candidate reads as another value. Empty unless the guess is lossless. */
-    private final Map<Candidate, String> changed = new HashMap<>();
+    private final IdentityHashMap<Candidate, String> changed = new IdentityHashMap<>();
 
     /** The texts that each candidate would turn into null. Empty unless the guess is lossless. */
-    private final Map<Candidate, Set<String>> nulled = new HashMap<>();
+    private final IdentityHashMap<Candidate, Set<String>> nulled = new IdentityHashMap<>();
 
     /**
      * @param commaIsUsual whether the file is of a kind that has decimal commas
@@ -120,11 +121,13 @@ final class TypeGuess {
         numberDoubts = new NumberDoubts(commaIsUsual);
     }
 
-    /** Takes a cell of CSV or the like, which may be null. */
-    void add(String text, NumberStyle style) {
-        if (add(text, style, false)) {
+    /** Takes a cell of CSV or the like, which may be null. Returns false if it has the form of an earlier one. */
+    boolean add(String text, NumberStyle style) {
+        boolean isNew = add(text, style, false);
+        if (isNew) {
             amounts.add(text);
         }
+        return isNew || text == null;
     }
 
     /** Takes a number or a boolean of a format that has such types. It is no version, however it is spelled. */
@@ -143,6 +146,8 @@ final class TypeGuess {
         anyNull |= text == null;
         if (text == null || left.isEmpty()) {
             return text != null;
+        } else if (!quoted && flagTexts.contains(text)) {
+            return false;
         }
         // Times come last, and whether 20240131 is one depends on its digits.
         if (left.get(left.size() - 1).isTime() ? seen.repeatsTime(text) : !quoted && seen.repeatsNumber(text, style)) {
@@ -162,6 +167,7 @@ final class TypeGuess {
         if (values.stream().anyMatch(Number.class::isInstance)) {
             numberDoubts.add(text.strip());
         } else if (values.stream().anyMatch(Boolean.class::isInstance)) {
+            flagTexts.add(text);
             flags.add(text.strip().toLowerCase(Locale.ROOT));
         }
         if (inDoubt) {

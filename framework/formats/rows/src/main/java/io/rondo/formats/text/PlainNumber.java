@@ -1,5 +1,6 @@
 package io.rondo.formats.text;
 
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.formats.row.Losses;
 import io.rondo.plan.bytes.ByteScan;
 import java.math.BigDecimal;
@@ -136,6 +137,11 @@ final class PlainNumber {
     /** The digits without the point. */
     long unscaled() {
         return negative ? -digits : digits;
+    }
+
+    /** As {@link Compact#decimal}. */
+    long toCompact() {
+        return Compact.decimal(unscaled(), scale);
     }
 
     BigDecimal toDecimal() {

@@ -1,5 +1,6 @@
 package io.rondo.formats.text;
 
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.Losses;
@@ -20,6 +21,8 @@ public final class TextColumn {
     /** How many bytes an array must have after a text, since whole words are read. They may hold anything. */
     public static final int PADDING = ValueCache.KEY_BYTES;
 
+    private static final int SHORT_SLICE = 128 << 10;
+
     /** The quick way that is tried for a text. */
     private enum Route {
         WHOLE,
@@ -27,6 +30,7 @@ public final class TextColumn {
         FLOAT,
         DECIMAL,
         DATE,
+        TIMESTAMP,
         CACHED,
         NONE
     }
@@ -43,6 +47,9 @@ public final class TextColumn {
     private final boolean pointInDoubt;
     private final PlainNumber number;
     private final ValueCache cache;
+
+    /** The form that the column is yet to get, or null. */
+    private Compact compact;
 
     /** @param columns how many columns are read beside each other */
     public TextColumn(ScalarType type, Column column, int columns) {
@@ -65,7 +72,10 @@ public final class TextColumn {
             case INT -> Integer.MAX_VALUE;
             default -> Long.MAX_VALUE;
         };
-        cache = route == Route.CACHED || route == Route.DATE ? new ValueCache(this::valueOrProblem, columns) : null;
+        cache = route == Route.CACHED || route == Route.DATE || route == Route.TIMESTAMP
+                ? new ValueCache(this::valueOrProblem, columns)
+                : null;
+        compact = hasPattern() || column.objects == null ? null : Compact.of(type.javaClass());
     }
 
     private static Route route(ScalarType type) {
@@ -75,9 +85,28 @@ public final class TextColumn {
             case FLOAT -> type.isLossless() ? Route.CACHED : Route.FLOAT; // the quick way rounds
             case DECIMAL -> type.javaClass() == BigDecimal.class ? Route.DECIMAL : Route.CACHED;
             case DATE -> Route.DATE;
+            case INSTANT, LOCAL_DATE_TIME -> Compact.of(type.javaClass()) != null ? Route.TIMESTAMP : Route.CACHED;
             case BYTES -> Route.NONE; // rows must not share an array
             default -> Route.CACHED;
         };
+    }
+
+    /**
+     * Begins a batch. Decimals and times are {@linkplain Column#compact compact} from the first one on. Texts are shared strings for
+     * as long as they repeat, and compact after that.
+     *
+     * @param sliceBytes the length of all that this column is read from; a short slice ends before shared strings would pay
+     */
+    public void beginBatch(long sliceBytes) {
+        if (compact != null && (compact != Compact.TEXT || cache.isOff() || sliceBytes < SHORT_SLICE)) {
+            column.makeCompact(compact);
+            compact = null;
+        }
+        column.clear();
+    }
+
+    public boolean holdsStrings() {
+        return type.kind() == ScalarType.Kind.STRING && !hasPattern();
     }
 
     public boolean hasPattern() {
@@ -90,11 +119,19 @@ public final class TextColumn {
 
     /** Sets a row to the value of a text. Throws {@link BadValue} if it has none. */
     public void set(int row, byte[] bytes, int start, int end) {
-        if (route == Route.CACHED) {
+        if (column.compact == Compact.TEXT) {
+            int first = column.packed.position;
+            column.packed.write(bytes, start, end - start);
+            column.setNumber(row, Column.span(first, column.packed.position));
+        } else if (route == Route.CACHED) {
             column.set(row, cached(bytes, start, end));
         } else if (route == Route.DATE) {
             LocalDate date = PlainTimes.date(bytes, start, end);
             column.objects[row] = date != null ? date : cached(bytes, start, end);
+        } else if (route == Route.TIMESTAMP) {
+            if (!setTimestamp(row, bytes, start, end)) {
+                column.set(row, cached(bytes, start, end));
+            }
         } else if (!number.read(bytes, start, end) || !setNumber(row)) {
             column.set(row, parse(bytes, start, end));
         }
@@ -106,23 +143,27 @@ public final class TextColumn {
     }
 
     /**
-     * Sets the rows whose texts are plain numbers or dates, and returns how many others there are. Its loops know
+     * Sets the rows whose texts are plain numbers, dates or timestamps, and returns how many others there are. Its loops know
      * nothing of other forms or of failures, so they are compiled alike however many bad rows a file has.
      *
      * @param bounds the start and the end of the text of each listed row
      * @param others gets the rows that are left for {@link #set}
      */
     public int setPlain(byte[] bytes, int[] bounds, int[] rows, int count, int[] others) {
-        return route == Route.DATE
-                ? setDates(bytes, bounds, rows, count, others)
-                : setNumbers(bytes, bounds, rows, count, others);
+        return switch (route) {
+            case DATE -> setDates(bytes, bounds, rows, count, others);
+            case TIMESTAMP -> setTimestamps(bytes, bounds, rows, count, others);
+            default -> setNumbers(bytes, bounds, rows, count, others);
+        };
     }
 
     /** Like {@link #setPlain}, but need not make the values. */
     public int checkPlain(byte[] bytes, int[] bounds, int[] rows, int count, int[] others) {
-        return route == Route.DATE
-                ? checkDates(bytes, bounds, rows, count, others)
-                : checkNumbers(bytes, bounds, rows, count, others);
+        return switch (route) {
+            case DATE -> checkDates(bytes, bounds, rows, count, others);
+            case TIMESTAMP -> setTimestamps(bytes, bounds, rows, count, others);
+            default -> checkNumbers(bytes, bounds, rows, count, others);
+        };
     }
 
     private static int checkDates(byte[] bytes, int[] bounds, int[] rows, int count, int[] others) {
@@ -171,6 +212,28 @@ public final class TextColumn {
         return left;
     }
 
+    private int setTimestamps(byte[] bytes, int[] bounds, int[] rows, int count, int[] others) {
+        int left = 0;
+        for (int i = 0; i < count; i++) {
+            if (!setTimestamp(rows[i], bytes, bounds[2 * i], bounds[2 * i + 1])) {
+                others[left++] = rows[i];
+            }
+        }
+        return left;
+    }
+
+    private boolean setTimestamp(int row, byte[] bytes, int start, int end) {
+        Instant time = column.compact == null ? null : PlainTimes.instant(bytes, start, end);
+        return time != null
+                && (!type.isLossless() || keepsZone(bytes, end))
+                && setCompact(row, Compact.micros(time.getEpochSecond(), time.getNano()));
+    }
+
+    private boolean setCompact(int row, long value) {
+        column.setNumber(row, value);
+        return value != Compact.UNFIT;
+    }
+
     private Object cached(byte[] bytes, int start, int end) {
         Object value = cache.get(bytes, start, end);
         if (value instanceof BadValue problem) {
@@ -199,6 +262,8 @@ public final class TextColumn {
                     && !(type.isLossless() && number.isRounded(value));
         } else if (route == Route.WHOLE && number.isWhole(maxWhole)) {
             column.setNumber(row, number.unscaled());
+        } else if (route == Route.DECIMAL && column.compact != null) {
+            return setCompact(row, number.toCompact());
         } else if (route == Route.DECIMAL) {
             column.objects[row] = number.toDecimal();
         } else if (route == Route.FLOAT && number.isShortFloat()) {
@@ -223,21 +288,20 @@ public final class TextColumn {
 
     private Object parse(byte[] bytes, int start, int end) {
         Object value = hasPattern() ? null : plain(bytes, start, end);
-        if (value != null && (!type.isLossless() || keepsAll(value, bytes, end))) {
+        if (value != null && (!type.isLossless() || (!Losses.hasNanos(value) && keepsZone(bytes, end)))) {
             return value;
         }
         String text = Utf8.decode(bytes, start, end - start);
         return openMark == null ? type.parse(text, style) : openMark.parse(type, text);
     }
 
-    /** Whether a {@link #plain} time surely has lost neither digits nor an offset, and gained no zone. */
-    private boolean keepsAll(Object value, byte[] bytes, int end) {
-        return !Losses.hasNanos(value)
-                && switch (type.kind()) {
-                    case INSTANT -> PlainTimes.endsInUtc(bytes, end);
-                    case LOCAL_DATE_TIME -> !PlainTimes.endsInZone(bytes, end);
-                    default -> true;
-                };
+    /** Whether a {@link #plain} time surely has lost no offset, and gained no zone. */
+    private boolean keepsZone(byte[] bytes, int end) {
+        return switch (type.kind()) {
+            case INSTANT -> PlainTimes.endsInUtc(bytes, end);
+            case LOCAL_DATE_TIME -> !PlainTimes.endsInZone(bytes, end);
+            default -> true;
+        };
     }
 
     private Object plain(byte[] bytes, int start, int end) {

@@ -7,7 +7,7 @@ import java.util.Arrays;
  * Makes the value of a short text once, for a column in which texts repeat. The values must be immutable.
  *
  * <p>A key is three words: the text, and its length in the last byte. A full cache is emptied if it has had as many
- * hits as misses, and else turns itself off for good.
+ * hits as misses, and else turns itself off for good. So does one to which mostly long texts come.
  */
 public final class ValueCache {
     /** Makes a value, or null, from its text. */
@@ -52,6 +52,7 @@ public final class ValueCache {
     private Object[] values = {};
     private int size;
     private long hits;
+    private long tooLong;
 
     /** @param columns how many caches share the memory */
     public ValueCache(Parser parser, int columns) {
@@ -65,6 +66,9 @@ public final class ValueCache {
         int length = end - start;
         char[] table = slots;
         if (table == null || length >= KEY_BYTES) {
+            if (table != null && ++tooLong > hits + maxEntries) {
+                turnOff();
+            }
             return parser.parse(bytes, start, end);
         }
         int masks = length * KEY_WORDS;
@@ -93,14 +97,13 @@ public final class ValueCache {
     private Object add(long first, long second, long third, Object value) {
         if (size == maxEntries) {
             if (hits < size) {
-                slots = null;
-                keys = null;
-                values = null;
+                turnOff();
                 return value;
             }
             Arrays.fill(slots, (char) 0);
             size = 0;
             hits = 0;
+            tooLong = 0;
         } else if (size == values.length) {
             resize(2 * size);
         }
@@ -110,6 +113,16 @@ public final class ValueCache {
         values[size] = value;
         link(size++);
         return value;
+    }
+
+    private void turnOff() {
+        slots = null;
+        keys = null;
+        values = null;
+    }
+
+    boolean isOff() {
+        return slots == null;
     }
 
     private void resize(int entries) {

@@ -25,7 +25,7 @@ public final class StepRows {
     private static final int MAX_STEPS = 20;
 
     private static final Set<OperatorKind> COUNT_THEMSELVES =
-            Set.of(OperatorKind.SCAN, OperatorKind.SCAN_BYTES, OperatorKind.WRITE, OperatorKind.WRITE_COLUMNS);
+            Set.of(OperatorKind.SCAN, OperatorKind.SCAN_BYTES, OperatorKind.WRITE, OperatorKind.WRITE_COLUMNS, OperatorKind.JOIN_PIECES);
 
     /** By step, in the order of their numbers: the nodes that take all its rows, unless a join's strategy leaves them out. */
     private final Map<Integer, List<Integer>> takers = new LinkedHashMap<>();

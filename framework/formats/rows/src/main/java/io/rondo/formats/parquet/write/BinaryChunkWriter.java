@@ -97,7 +97,7 @@ final class BinaryChunkWriter extends ChunkWriter {
             int row = rows[i];
             int place = (i - from) % AT_ONCE;
             if (known == null && place == 0) {
-                dictionary.findShort(texts, rows, i, Math.min(AT_ONCE, to - i), found, words);
+                dictionary.findAll(texts, rows, i, Math.min(AT_ONCE, to - i), found, words);
             }
             if (texts.isNull(row)) {
                 addNull(0, 0);

@@ -91,17 +91,23 @@ final class BinaryDictionary {
      * Puts the ids of some listed texts into {@code ids}, from 0 on, and -1 where it does not find one at once. Each step
      * is a short loop over all rows, so that the processor waits for many cache misses at once.
      */
-    void findShort(Column texts, int[] rows, int from, int count, int[] ids, long[] words) {
+    void findAll(Column texts, int[] rows, int from, int count, int[] ids, long[] words) {
         byte[] bytes = texts.packed.bytes;
+        boolean anyLong = false;
         for (int i = 0; i < count; i++) {
             int start = texts.start(rows[from + i]);
             int length = texts.length(rows[from + i]);
-            boolean isShort = (start | length) >= 0 && length < KEY_BYTES && start <= bytes.length - KEY_BYTES;
-            words[2 * i] = isShort ? ByteScan.word(bytes, start) & MASKS[2 * length] : 0;
-            words[2 * i + 1] = isShort
-                    ? (ByteScan.word(bytes, start + Long.BYTES) & MASKS[2 * length + 1])
-                            | (long) length << (Long.SIZE - Byte.SIZE)
-                    : Long.MIN_VALUE; // which no entry has
+            if (texts.isNull(rows[from + i])) {
+                words[2 * i + 1] = Long.MIN_VALUE; // which no entry has
+            } else if (length < KEY_BYTES && start <= bytes.length - KEY_BYTES) {
+                words[2 * i] = ByteScan.word(bytes, start) & MASKS[2 * length];
+                words[2 * i + 1] = (ByteScan.word(bytes, start + Long.BYTES) & MASKS[2 * length + 1])
+                        | (long) length << (Long.SIZE - Byte.SIZE);
+            } else {
+                words[2 * i] = firstWord(bytes, start, length);
+                words[2 * i + 1] = secondWord(bytes, start, length);
+                anyLong = true;
+            }
             ids[i] = hash(words[2 * i], words[2 * i + 1]) & (slots.length - 1);
         }
         for (int i = 0; i < count; i++) {
@@ -111,6 +117,25 @@ final class BinaryDictionary {
             int key = 2 * Math.max(0, ids[i]);
             long difference = (keys[key] ^ words[2 * i]) | (keys[key + 1] ^ words[2 * i + 1]);
             ids[i] |= (int) ((difference | -difference) >> (Long.SIZE - 1));
+        }
+        if (anyLong) {
+            confirm(texts, rows, from, count, ids, words);
+        }
+    }
+
+    /** The key of a long text has only its hash. The first loop brings the entries into the cache. */
+    private void confirm(Column texts, int[] rows, int from, int count, int[] ids, long[] words) {
+        byte[] known = entries.bytes;
+        for (int i = 0; size > 0 && i < count; i++) {
+            words[2 * i] = known[starts[Math.max(0, ids[i])]];
+        }
+        for (int i = 0; i < count; i++) {
+            int row = rows[from + i];
+            if (ids[i] >= 0
+                    && !ByteScan.equal(
+                            known, starts[ids[i]] + Integer.BYTES, texts.packed.bytes, texts.start(row), texts.length(row))) {
+                ids[i] = -1;
+            }
         }
     }
 

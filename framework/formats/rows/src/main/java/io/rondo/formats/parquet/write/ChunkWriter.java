@@ -275,15 +275,15 @@ abstract class ChunkWriter implements Comparator<byte[]> {
         RunsAndBits.INTS.set(out.bytes, start - Integer.BYTES, out.position - start);
     }
 
-    /** Writes the chunk at this position of the file, and begins the next. */
-    final WrittenChunk writeTo(OutputStream out, long position) throws IOException {
+    /** Writes the chunk, and begins the next. */
+    final WrittenChunk writeTo(OutputStream out) throws IOException {
         if (values + nulls > 0) {
             encodePage(true);
         }
         if (mode == Mode.IDS) {
             endDictionary();
         }
-        WrittenChunk chunk = pages.writeTo(out, position, statistics);
+        WrittenChunk chunk = pages.writeTo(out, statistics);
         if (leaf.field().id() != FileField.NO_ID) { // only tables ask, and bounds can be long
             fileStatistics.addChunk(statistics);
             fileBytes += chunk.storedBytes();

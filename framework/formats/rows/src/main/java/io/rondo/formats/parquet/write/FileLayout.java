@@ -1,42 +1,63 @@
 package io.rondo.formats.parquet.write;
 
+import java.nio.ByteBuffer;
+import io.rondo.formats.row.RowType;
+import io.rondo.base.wire.Wire;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes the row groups of a file, and after them the page indexes and the metadata that describe them. */
-final class FileLayout {
+/** Keeps track of a file's row groups, and writes the page indexes and the metadata that describe them. */
+public final class FileLayout {
     private static final byte[] MAGIC = "PAR1".getBytes(StandardCharsets.US_ASCII);
     /** Readers know the faults of writers by this text, so its number is raised when one is mended. */
     private static final String CREATED_BY = "rondo version 1.0.0";
 
-    private record Group(long start, int rows, List<WrittenChunk> chunks) {}
+    record Group(int rows, List<WrittenChunk> chunks) {}
+
+    /** The note of a piece of a file. */
+    record Piece(List<Group> groups) {}
 
     private final Schema schema;
-    private final OutputStream out;
+    private final int codec;
     private final List<Group> groups = new ArrayList<>();
+    private final List<Long> starts = new ArrayList<>();
     private long position = MAGIC.length;
     private long rows;
     private long columnIndexBytes;
 
-    FileLayout(Schema schema, OutputStream out) throws IOException {
+    FileLayout(Schema schema, int codec) {
         this.schema = schema;
-        this.out = out;
+        this.codec = codec;
+    }
+
+    public static void writeHead(OutputStream out) throws IOException {
         out.write(MAGIC);
     }
 
-    void writeGroup(ChunkWriter[] columns, int groupRows) throws IOException {
-        Group group = new Group(position, groupRows, new ArrayList<>());
-        for (ChunkWriter column : columns) {
-            WrittenChunk chunk = column.writeTo(out, position);
-            group.chunks.add(chunk);
+    /** Ends a file whose pieces have left these {@linkplain #writeNote notes}. */
+    public static void writeTail(RowType<?> type, String compression, byte[] notes, OutputStream out) throws IOException {
+        var file = new FileLayout(
+                new Schema(type.javaClass().getSimpleName(), FileField.of(type)), PageCompressor.codecOf(compression));
+        for (ByteBuffer rest = ByteBuffer.wrap(notes); rest.hasRemaining(); ) {
+            byte[] note = new byte[rest.getInt()];
+            rest.get(note);
+            Wire.of(Piece.class).decode(note).groups().forEach(file::add);
+        }
+        file.writeTail(out);
+    }
+
+    /** Notes a row group that has been written after the earlier ones. */
+    void add(Group group) {
+        starts.add(position);
+        for (WrittenChunk chunk : group.chunks) {
             position += chunk.storedBytes();
             columnIndexBytes += chunk.columnIndex().length;
         }
         groups.add(group);
-        rows += groupRows;
+        rows += group.rows;
     }
 
     long position() {
@@ -44,18 +65,27 @@ final class FileLayout {
     }
 
     List<Long> groupStarts() {
-        return groups.stream().map(Group::start).toList();
+        return List.copyOf(starts);
     }
 
-    void finish() throws IOException {
+    /** In place of the tail, for row groups that are a piece of a file. */
+    void writeNote(OutputStream notes) throws IOException {
+        byte[] note = Wire.of(Piece.class).encode(new Piece(groups));
+        notes.write(ByteBuffer.allocate(Integer.BYTES).putInt(note.length).array());
+        notes.write(note);
+    }
+
+    void writeTail(OutputStream out) throws IOException {
         for (Group group : groups) {
             for (WrittenChunk chunk : group.chunks) {
                 out.write(chunk.columnIndex());
             }
         }
+        long start = MAGIC.length;
         for (Group group : groups) {
             for (WrittenChunk chunk : group.chunks) {
-                out.write(chunk.offsetIndex());
+                out.write(chunk.offsetIndex(start));
+                start += chunk.storedBytes();
             }
         }
         byte[] metadata = metadata();
@@ -87,27 +117,32 @@ final class FileLayout {
     private void describeGroups(ThriftOutput file) {
         long columnIndex = position;
         long offsetIndex = position + columnIndexBytes;
+        long groupStart = MAGIC.length;
         for (Group group : groups) {
             long plainBytes = 0;
             long storedBytes = 0;
             file.begin(ThriftOutput.ELEMENT).list(1, ThriftOutput.STRUCT, group.chunks.size());
-            for (WrittenChunk chunk : group.chunks) {
-                file.begin(ThriftOutput.ELEMENT).i64(2, /* unused offset */ 0).struct(3, chunk.metadata());
-                file.i64(4, offsetIndex).i32(5, chunk.offsetIndex().length);
+            for (int column = 0; column < group.chunks.size(); column++) {
+                WrittenChunk chunk = group.chunks.get(column);
+                int offsetIndexBytes = chunk.offsetIndex(groupStart + storedBytes).length;
+                file.begin(ThriftOutput.ELEMENT).i64(2, /* unused offset */ 0);
+                file.struct(3, chunk.metadata(schema.leaves.get(column), codec, groupStart + storedBytes));
+                file.i64(4, offsetIndex).i32(5, offsetIndexBytes);
                 if (chunk.columnIndex().length > 0) {
                     file.i64(6, columnIndex).i32(7, chunk.columnIndex().length);
                 }
                 file.end();
-                offsetIndex += chunk.offsetIndex().length;
+                offsetIndex += offsetIndexBytes;
                 columnIndex += chunk.columnIndex().length;
                 plainBytes += chunk.plainBytes();
                 storedBytes += chunk.storedBytes();
             }
             file.i64(2, plainBytes)
                     .i64(3, group.rows)
-                    .i64(5, group.start)
+                    .i64(5, groupStart)
                     .i64(6, storedBytes)
                     .end();
+            groupStart += storedBytes;
         }
     }
 }

@@ -10,12 +10,12 @@ import java.util.zip.CRC32;
 
 /** The compressed pages of a chunk, which wait for the end of their row group. */
 final class FinishedPages {
-    private static final int DATA_PAGE = 0;
-    private static final int DICTIONARY_PAGE = 2;
+    static final int DATA_PAGE = 0;
+    static final int DICTIONARY_PAGE = 2;
 
-    private static final int PLAIN = 0;
-    private static final int PLAIN_DICTIONARY = 2;
-    private static final int RLE = 3;
+    static final int PLAIN = 0;
+    static final int PLAIN_DICTIONARY = 2;
+    static final int RLE = 3;
 
     @SuppressWarnings("ArrayRecordComponent")
     private record Page(byte[] header, List<ByteBuffer> body, int length, int firstRow) {
@@ -87,65 +87,22 @@ final class FinishedPages {
         return new Page(header, body, header.length + length, firstRow);
     }
 
-    /** @param start the position in the file */
-    WrittenChunk writeTo(OutputStream out, long start, ChunkStatistics statistics) throws IOException {
-        long position = start;
+    WrittenChunk writeTo(OutputStream out, ChunkStatistics statistics) throws IOException {
         if (dictionary != null) {
             dictionary.writeTo(out);
-            position += dictionary.length();
         }
-        byte[] metadata = metadata(start, position, statistics);
-        ThriftOutput offsets = new ThriftOutput().list(1, ThriftOutput.STRUCT, pages.size());
         for (Page page : pages) {
             page.writeTo(out);
-            offsets.begin(ThriftOutput.ELEMENT)
-                    .i64(1, position)
-                    .i32(2, page.length())
-                    .i64(3, page.firstRow)
-                    .end();
-            position += page.length();
         }
         return new WrittenChunk(
-                metadata, statistics.columnIndex(leaf.physical()), offsets.finish(), storedBytes, plainBytes);
-    }
-
-    /** The structure ColumnMetaData. */
-    private byte[] metadata(long start, long firstDataPage, ChunkStatistics statistics) {
-        int plainPages = pages.size() - pagesOfIds;
-        int dictionaries = dictionary == null ? 0 : 1;
-        int kindsOfData = dictionaries + Integer.signum(plainPages);
-        ThriftOutput out = new ThriftOutput().i32(1, leaf.physical().code);
-        out.list(2, ThriftOutput.I32, 1 + kindsOfData).i32(ThriftOutput.ELEMENT, RLE);
-        if (dictionary != null) {
-            out.i32(ThriftOutput.ELEMENT, PLAIN_DICTIONARY);
-        }
-        if (plainPages > 0) {
-            out.i32(ThriftOutput.ELEMENT, PLAIN);
-        }
-        out.list(3, ThriftOutput.BINARY, leaf.path().size());
-        for (String name : leaf.path()) {
-            out.text(ThriftOutput.ELEMENT, name);
-        }
-        out.i32(4, compressor.codec).i64(5, entries).i64(6, plainBytes).i64(7, storedBytes);
-        out.i64(9, firstDataPage);
-        if (dictionary != null) {
-            out.i64(11, start);
-        }
-        out.struct(12, statistics.ofChunk(leaf.physical()));
-        out.list(13, ThriftOutput.STRUCT, dictionaries + kindsOfData);
-        countPages(out, DICTIONARY_PAGE, PLAIN_DICTIONARY, dictionaries);
-        countPages(out, DATA_PAGE, PLAIN_DICTIONARY, pagesOfIds);
-        countPages(out, DATA_PAGE, PLAIN, plainPages);
-        return out.finish();
-    }
-
-    private static void countPages(ThriftOutput out, int type, int encoding, int count) {
-        if (count > 0) {
-            out.begin(ThriftOutput.ELEMENT)
-                    .i32(1, type)
-                    .i32(2, encoding)
-                    .i32(3, count)
-                    .end();
-        }
+                dictionary == null ? 0 : dictionary.length(),
+                pages.stream().map(Page::length).toList(),
+                pages.stream().map(Page::firstRow).toList(),
+                pagesOfIds,
+                entries,
+                statistics.ofChunk(leaf.physical()),
+                statistics.columnIndex(leaf.physical()),
+                storedBytes,
+                plainBytes);
     }
 }

@@ -79,9 +79,8 @@ final class NumberChunkWriter extends ChunkWriter {
                 continue;
             }
             try {
-                numbers[values++] = column.compact != null && fitsAsItIs(column.numbers[rows[i]])
-                        ? Compact.unscaled(column.numbers[rows[i]])
-                        : stored(column.get(rows[i], type.javaClass()));
+                long digits = column.compact == null ? Compact.UNFIT : rescaled(column.numbers[rows[i]]);
+                numbers[values++] = digits != Compact.UNFIT ? digits : stored(column.get(rows[i], type.javaClass()));
             } catch (RuntimeException e) {
                 throw new RefusedRow(i, e);
             }
@@ -94,8 +93,14 @@ final class NumberChunkWriter extends ChunkWriter {
         numbers[values++] = stored(type.javaClass().cast(value));
     }
 
-    private boolean fitsAsItIs(long decimal) {
-        return Compact.scale(decimal) == type.scale() && Math.abs(Compact.unscaled(decimal)) < beyondDigits;
+    /** The digits of a compact decimal at the column's scale; {@link Compact#UNFIT} if it has more decimals, or too many digits. */
+    private long rescaled(long decimal) {
+        long digits = Compact.unscaled(decimal);
+        int scale = Compact.scale(decimal);
+        for (; scale < type.scale() && Math.abs(digits) < beyondDigits / 10; scale++) {
+            digits *= 10;
+        }
+        return scale == type.scale() && Math.abs(digits) < beyondDigits ? digits : Compact.UNFIT;
     }
 
     private void makeRoom(int count) {

@@ -42,7 +42,11 @@ final class PageCompressor {
     private record Buffers(PageBuffer page, PageBuffer compressed) {}
 
     PageCompressor(String compression) {
-        codec = switch (compression) {
+        codec = codecOf(compression);
+    }
+
+    static int codecOf(String compression) {
+        return switch (compression) {
             case "none" -> UNCOMPRESSED;
             case "snappy" -> SNAPPY;
             case "gzip" -> GZIP;

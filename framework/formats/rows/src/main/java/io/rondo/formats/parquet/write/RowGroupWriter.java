@@ -34,6 +34,11 @@ public final class RowGroupWriter implements RowEncoding.Rows {
     private final ChunkWriter[] columns;
     private final Shredder[] fields;
     private final FileLayout file;
+    private final OutputStream out;
+
+    /** Null unless the rows are a piece of a file. */
+    private final OutputStream notes;
+
     private final PageCompressor compressor;
     private final Runnable releaseMemory;
     private final List<ChunkWriter> ending = new ArrayList<>();
@@ -48,6 +53,26 @@ public final class RowGroupWriter implements RowEncoding.Rows {
     public RowGroupWriter(
             String name, List<FileField> schemaFields, String compression, long groupBytes, OutputStream out)
             throws IOException {
+        this(name, schemaFields, compression, groupBytes, out, null);
+        FileLayout.writeHead(out);
+    }
+
+    /** Writes only row groups, and at the end a note on them. */
+    public static RowGroupWriter ofPiece(
+            RowType<?> type, String compression, long groupBytes, OutputStream out, OutputStream notes) {
+        return new RowGroupWriter(
+                type.javaClass().getSimpleName(), FileField.of(type), compression, groupBytes, out, notes);
+    }
+
+    private RowGroupWriter(
+            String name,
+            List<FileField> schemaFields,
+            String compression,
+            long groupBytes,
+            OutputStream out,
+            OutputStream notes) {
+        this.out = out;
+        this.notes = notes;
         this.schemaFields = schemaFields;
         this.groupBytes = groupBytes;
         Schema schema = new Schema(name, schemaFields);
@@ -61,7 +86,7 @@ public final class RowGroupWriter implements RowEncoding.Rows {
         for (int i = 0; i < fields.length; i++) {
             fields[i] = new Shredder(schemaFields.get(i), inOrder, 0);
         }
-        file = new FileLayout(schema, out);
+        file = new FileLayout(schema, compressor.codec);
         releaseMemory = ConnectorMemory.reserve(groupBytes + groupBytes / 4); // its buffers grow in steps
     }
 
@@ -185,7 +210,11 @@ public final class RowGroupWriter implements RowEncoding.Rows {
     }
 
     private void writeGroup() throws IOException {
-        file.writeGroup(columns, groupRows);
+        List<WrittenChunk> chunks = new ArrayList<>();
+        for (ChunkWriter column : columns) {
+            chunks.add(column.writeTo(out));
+        }
+        file.add(new FileLayout.Group(groupRows, chunks));
         compressor.store.clear();
         groupRows = 0;
     }
@@ -199,7 +228,11 @@ public final class RowGroupWriter implements RowEncoding.Rows {
         } catch (OutOfMemoryError e) {
             throw explained(e);
         }
-        file.finish();
+        if (notes == null) {
+            file.writeTail(out);
+        } else {
+            file.writeNote(notes);
+        }
         releaseMemory.run();
     }
 
