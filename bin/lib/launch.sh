@@ -5,7 +5,7 @@
 
 set -euo pipefail
 root=$(cd "${BASH_SOURCE[0]%/*}/../.." && pwd -P)
-installed='' jars=$root/.rondo archive='' preloaded='' machine_processors='' training=()
+installed='' jars=$root/.rondo archive='' preloaded='' machine_processors='' may_run_warm='' training=()
 if [ -d "$root/lib/engine" ]; then installed=1 jars=$root/lib; fi
 
 json=
@@ -253,7 +253,24 @@ run() { # main class, arguments
   export RONDO_ROOT=$root RONDO_CLASS_ARCHIVE=$archive
   find_terminal
   # shellcheck disable=SC2086 # RONDO_JAVA_OPTS has several words
-  exec "$java" "${flags[@]}" ${RONDO_JAVA_OPTS:-} -cp "$classpath" "$main" "$@"
+  set -- "$java" "${flags[@]}" ${RONDO_JAVA_OPTS:-} -cp "$classpath" "$main" "$@"
+  # The user's options, such as an agent or a log, are meant for the life of one JVM.
+  if [[ -n $may_run_warm && ${#user_options[@]} == 0 ]] && find_warm_queue; then
+    exec "$BASH" "$root/bin/lib/hand-over.sh" "$warm_queue" "$@"
+  fi
+  exec "$@"
+}
+
+# Sets warm_queue to the named pipe of a minicluster that runs. It has the name of the process that holds it open.
+find_warm_queue() {
+  local descriptor
+  for warm_queue in "${RONDO_USER_HOME:-${HOME:-}/.rondo}/warm-clients/$HOSTNAME"/*; do
+    [[ -p $warm_queue && -O $warm_queue ]] || continue
+    for descriptor in "/proc/${warm_queue##*/}/fd"/*; do
+      if [ "$descriptor" -ef "$warm_queue" ]; then return 0; fi
+    done
+  done
+  return 1
 }
 
 # Makes the engine, its examples and the integrations ready. The JVM loads an integration when a job needs it.

@@ -203,6 +203,10 @@ final class JobShutdownHook implements AutoCloseable {
     public void close() {
         over();
         Crashes.reportTo(null);
-        // The hook stays registered but does nothing any more. Removing it would fail during a shutdown.
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException exitsAlready) {
+            // The hook has found the command over, or ends the process itself.
+        }
     }
 }

@@ -96,7 +96,12 @@ final class JobsCommand extends ClusterCommand {
     }
 
     public static void main(String[] args) {
-        new JobsCommand().start(args);
+        System.exit(runWithoutExit(args));
+    }
+
+    /** What a warm client calls in place of {@link #main}. */
+    public static int runWithoutExit(String[] args) {
+        return new JobsCommand().runInProcess(args);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.rondo.cli;
 
+import io.rondo.minicluster.warm.WarmClient;
 import io.rondo.api.Program;
 import io.rondo.api.SaveMode;
 import io.rondo.base.config.SettingKey;
@@ -88,7 +89,12 @@ public final class SubmitCommand extends Command {
 
     public static void main(String[] args) {
         HeadStart.begin(args);
-        new SubmitCommand().start(args);
+        System.exit(runWithoutExit(args));
+    }
+
+    /** What a warm client calls in place of {@link #main}. */
+    public static int runWithoutExit(String[] args) {
+        return new SubmitCommand().runInProcess(args);
     }
 
     /**
@@ -297,13 +303,16 @@ public final class SubmitCommand extends Command {
         URLClassLoader loader = LoadedProgram.classLoader(
                 words.classPath(), Thread.currentThread().getContextClassLoader());
         Closeable loan = settings.has(SettingKey.CLUSTER) ? () -> {} : DebuggedClasses.lend(loader);
+        Closeable check = () -> WarmClient.hasRun(loader);
         try (loader;
-                loan) {
+                loan;
+                check) {
             if (onSpark(line)) {
                 HadoopMain.refuseOnSpark(words.programClass(), loader);
             }
             Optional<MainLauncher.Main> main = HadoopMain.find(words.programClass(), words.classPath(), loader);
             if (main.isPresent()) {
+                WarmClient.leaves("Hadoop's classes in doubt");
                 return runMain(main.get(), line, words, job, settings, engine, interruption);
             }
             Class<?> type = LoadedProgram.find(words.programClass(), words.classPath(), loader);

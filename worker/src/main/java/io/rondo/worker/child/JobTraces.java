@@ -35,7 +35,7 @@ import javax.management.ObjectName;
  * Finds what a job has left in this JVM, by comparing it with the JVM before its first job. Hardly anything is undone,
  * since the JDK and libraries may have acted on it: a process with a trace is ended.
  */
-final class JobTraces {
+public final class JobTraces {
     /** Rondo and its libraries set these on first use. */
     private static final Pattern LAZY_PROPERTY =
             Pattern.compile("org\\.apache\\.logging\\.log4j\\.(simplelog\\.)?level");
@@ -67,12 +67,12 @@ final class JobTraces {
     private final Set<Thread> threads = Set.copyOf(Thread.getAllStackTraces().keySet());
     private final SystemTraces system;
 
-    JobTraces() throws IOException {
+    public JobTraces() throws IOException {
         system = new SystemTraces();
     }
 
     /** Describes the first trace. The job's own threads, classes and connections must have been closed. */
-    Optional<String> find() {
+    public Optional<String> find() {
         return thread().or(this::property)
                 .or(this::changedDefault)
                 .or(JobTraces::logger)
@@ -82,7 +82,7 @@ final class JobTraces {
     }
 
     /** Describes state that the job's classes may have changed unseen. Their loader must still be open. */
-    static Optional<String> unreadableState(ClassLoader job) throws IOException {
+    public static Optional<String> unreadableState(ClassLoader job) throws IOException {
         Optional<String> library = job instanceof JobClassLoader own ? own.usedLibrary() : Optional.empty();
         return UNREADABLE_DEFAULTS.stream()
                 .filter(name -> job instanceof UnloadingClassLoader own && own.hasUsed(name))

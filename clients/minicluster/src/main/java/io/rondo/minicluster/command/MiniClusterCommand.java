@@ -1,5 +1,6 @@
 package io.rondo.minicluster.command;
 
+import io.rondo.minicluster.warm.WarmClients;
 import io.rondo.authority.Authority;
 import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
@@ -196,6 +197,7 @@ public final class MiniClusterCommand extends DaemonCommand {
         } catch (IOException e) {
             LOG.warn("Commands will find this cluster only by its address: {}", e.toString());
         }
+        WarmClients.open().ifPresent(closer::add);
         String option = "--cluster " + ShellWords.quoted(addresses);
         System.out.println("The cluster runs. Try:\n  bin/fs " + option + " -ls /\n  bin/submit " + option
                 + " examples pi 4 100000 rondo:/pi\n  bin/jobs " + option

@@ -1,5 +1,6 @@
 package io.rondo.dfs.hadoop;
 
+import java.io.IOException;
 import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
@@ -30,6 +31,14 @@ public final class FsCommand {
     public static void main(String[] args) {
         Terminal.guard();
         System.exit(execute(args));
+    }
+
+    /** What a warm client calls in place of {@link #main}. It closes the file systems, as Hadoop does when a JVM exits. */
+    public static int runWithoutExit(String[] args) throws IOException {
+        Terminal.guard();
+        int code = execute(args);
+        FileSystem.closeAll();
+        return code;
     }
 
     /** Runs the command, and returns its exit code. */

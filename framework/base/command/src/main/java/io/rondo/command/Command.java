@@ -91,13 +91,18 @@ public abstract class Command {
 
     /** Parses the arguments, runs the command and ends the process. */
     public final void start(String[] args) {
+        System.exit(runInProcess(args));
+    }
+
+    /** The same without the end, for a command that has the process's standard streams to itself. Returns the exit code. */
+    public final int runInProcess(String[] args) {
         Integer results = Integer.getInteger("io.rondo.results-descriptor");
         if (results != null) {
             // bin/submit has moved standard output there.
             System.setOut(new PrintStream(InheritedDescriptor.output(results), true, StandardCharsets.UTF_8));
         }
         Terminal.guard();
-        System.exit(execute(args).number());
+        return execute(args).number();
     }
 
     public final ExitCode execute(String[] args) {
