@@ -1,14 +1,21 @@
 package io.rondo.jdbc.sqlite;
 
+import static io.rondo.jdbc.write.ExactValues.DOUBLE_DIGITS;
+
+import io.rondo.formats.file.ValueText;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.jdbc.sql.SqlType;
 import io.rondo.jdbc.write.ExactTimes;
 import io.rondo.jdbc.write.ExactValues;
+import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.bytes.ByteScan;
+import io.rondo.plan.bytes.Utf8;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
@@ -20,8 +27,8 @@ import java.util.function.UnaryOperator;
  * number into a long or a double.
  */
 final class SqliteValues {
-    /** A double keeps this many digits of a decimal, and SQLite prints as many. */
-    private static final int DOUBLE_DIGITS = 15;
+    private static final int LONG_DIGITS = 19;
+    private static final int TIME_BYTES = 32;
 
     private SqliteValues() {}
 
@@ -83,13 +90,16 @@ final class SqliteValues {
     private static Object numeric(Object value, SqlType column) {
         if (value instanceof Double || value instanceof Float) {
             return real(value, column);
-        } else if (value instanceof Number || value instanceof Boolean) {
+        } else if (value instanceof Boolean flag) {
+            return flag ? 1L : 0L;
+        } else if (value instanceof Number) {
             return longOrDouble(ExactValues.number(value), column);
         } else if (value instanceof Instant || value instanceof LocalDateTime) {
-            return ScalarType.format(ExactTimes.utc(value, column)).replace('T', ' '); // as CURRENT_TIMESTAMP
+            return timeText(ExactTimes.utc(value, column));
+        } else if (value instanceof LocalDate) {
+            return timeText(value);
         } else if (value instanceof OffsetDateTime || value instanceof ZonedDateTime) {
-            return ScalarType.format(value instanceof ZonedDateTime time ? time.toOffsetDateTime() : value)
-                    .replace('T', ' ');
+            return timeText(value instanceof ZonedDateTime time ? time.toOffsetDateTime() : value);
         } else if (value instanceof byte[]) {
             return value;
         }
@@ -106,16 +116,28 @@ final class SqliteValues {
         return stored;
     }
 
-    private static Number longOrDouble(BigDecimal number, SqlType column) {
-        try {
-            return number.longValueExact();
-        } catch (ArithmeticException noLong) {
-            if (number.stripTrailingZeros().precision() > DOUBLE_DIGITS) {
-                throw new BadValue("SQLite would keep only " + DOUBLE_DIGITS + " digits of " + ExactValues.shown(number)
-                        + ". Round it, or use a column of TEXT");
-            }
-            return ExactValues.wide(number, column);
+    /** With a space before the time of day, as CURRENT_TIMESTAMP has. */
+    private static String timeText(Object time) {
+        var text = new ByteOutput(TIME_BYTES);
+        ValueText.write(time, text);
+        int gap = ByteScan.indexOf('T', text.bytes, 0, text.position);
+        if (gap >= 0) {
+            text.bytes[gap] = ' ';
         }
+        return Utf8.decodeAscii(text.bytes, 0, text.position);
+    }
+
+    private static Number longOrDouble(BigDecimal number, SqlType column) {
+        BigDecimal shortest = number.stripTrailingZeros();
+        if (shortest.scale() <= 0
+                && (long) shortest.precision() - shortest.scale() <= LONG_DIGITS
+                && shortest.toBigInteger().bitLength() < Long.SIZE) {
+            return shortest.longValue();
+        } else if (shortest.precision() > DOUBLE_DIGITS) {
+            throw new BadValue("SQLite would keep only " + DOUBLE_DIGITS + " digits of " + ExactValues.shown(number)
+                    + ". Round it, or use a column of TEXT");
+        }
+        return ExactValues.wide(number, column);
     }
 
     /** Adds two stored values, either of which may be null. Doubles are added as doubles only in a column of REAL. */

@@ -17,6 +17,9 @@ public final class ExactValues {
     private static final int SHOWN_CHARS = 80;
     private static final int MAX_WHOLE_DIGITS = 1000;
 
+    /** A double keeps this many digits of any decimal in its range. */
+    public static final int DOUBLE_DIGITS = 15;
+
     public static final NestedJson JSON = new NestedJson(ExactValues::text);
 
     private static final Map<String, Integer> WHOLE_BITS =
@@ -47,14 +50,33 @@ public final class ExactValues {
             return number;
         } else if (value instanceof Boolean flag) {
             return flag ? BigDecimal.ONE : BigDecimal.ZERO;
+        } else if (value instanceof Long || value instanceof Integer || value instanceof Short) {
+            return BigDecimal.valueOf(((Number) value).longValue());
         } else if (value instanceof byte[]) {
             return null;
         }
+        String text = ScalarType.format(value).strip();
         try {
-            return new BigDecimal(ScalarType.format(value).strip());
+            return mayBeNumber(text) ? new BigDecimal(text) : null;
         } catch (NumberFormatException e) {
             return null;
         }
+    }
+
+    /** Spares words and dates the JDK's exception, which takes longer than writing a row. */
+    private static boolean mayBeNumber(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char each = text.charAt(i);
+            boolean isSign = (each == '-' || each == '+') && (i == 0 || isExponent(text.charAt(i - 1)));
+            if (!Character.isDigit(each) && each != '.' && !isSign && !(i > 0 && isExponent(each))) {
+                return false;
+            }
+        }
+        return !text.isEmpty();
+    }
+
+    private static boolean isExponent(char each) {
+        return each == 'e' || each == 'E';
     }
 
     /** A Long, an Integer or a BigInteger. */
@@ -117,7 +139,10 @@ public final class ExactValues {
             return Double.parseDouble(value.toString());
         }
         BigDecimal number = decimal(value, SqlType.ANY_SCALE, column);
-        return requireNearest(number.doubleValue(), number, value, column);
+        double binary = number.doubleValue();
+        boolean kept =
+                number.precision() <= DOUBLE_DIGITS && Math.abs(binary) >= Double.MIN_NORMAL && Double.isFinite(binary);
+        return kept ? binary : requireNearest(binary, number, value, column);
     }
 
     public static float single(Object value, SqlType column) {
