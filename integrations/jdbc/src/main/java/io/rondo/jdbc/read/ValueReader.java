@@ -6,6 +6,7 @@ import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ListType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.ScalarType.Kind;
+import io.rondo.formats.text.PlainTimes;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -13,6 +14,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Types;
 import java.time.DateTimeException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +23,7 @@ import java.util.Set;
 /** Turns the raw values of a column into those of a component. One that would change is a {@link BadValue}. */
 public final class ValueReader {
     private static final int SHOWN_CHARS = 80;
+    private static final int MICROS_TEXT_LENGTH = "2024-01-31 12:00:00.000001".length();
 
     private final SourceColumn column;
     private final ColumnType wanted;
@@ -81,9 +84,28 @@ public final class ValueReader {
         if (raw instanceof byte[] bytes) {
             return type.kind() == Kind.BYTES ? bytes : text(bytes);
         }
-        return raw instanceof String text
-                ? column.values().ofText(column, text, typeName, type)
-                : column.values().ofNumber(column, raw);
+        if (!(raw instanceof String text)) {
+            Object number = column.values().ofNumber(column, raw);
+            return number instanceof Double real
+                            && Double.isFinite(real)
+                            && type.javaClass() == BigDecimal.class
+                            && !type.isGuess()
+                    ? BigDecimal.valueOf(real)
+                    : number;
+        }
+        Object time = plainTime(text, type);
+        return time != null ? time : column.values().ofText(column, text, typeName, type);
+    }
+
+    /** Null unless the text is a time of this type as all databases print it, which needs none of the general parsers. */
+    private static Object plainTime(String text, ScalarType type) {
+        boolean isDate = type.kind() == Kind.DATE;
+        boolean isTimestamp = type.kind() == Kind.LOCAL_DATE_TIME || (type.kind() == Kind.INSTANT && !type.isGuess());
+        if (!(isDate || isTimestamp) || !type.pattern().isEmpty() || text.length() > MICROS_TEXT_LENGTH) {
+            return null;
+        }
+        Object time = PlainTimes.local(text.getBytes(StandardCharsets.ISO_8859_1));
+        return time instanceof LocalDate == isDate ? time : null;
     }
 
     /** The last bit is the lowest of the last byte. */

@@ -68,6 +68,18 @@ public final class PlainTimes {
         return date(text, 0, text.length) != null || instant(text, 0, text.length) != null;
     }
 
+    /** Reads a LocalDate, or the LocalDateTime of a timestamp without an offset. */
+    public static Object local(byte[] text) {
+        if (text.length <= DATE_LENGTH) {
+            return date(text, 0, text.length);
+        }
+        LocalDate date = date(text, 0, DATE_LENGTH);
+        LocalTime time = time(text, DATE_LENGTH + 1, text.length);
+        return date != null && time != null && (text[DATE_LENGTH] == 'T' || text[DATE_LENGTH] == ' ')
+                ? date.atTime(time)
+                : null;
+    }
+
     /** Reads 2024-01-31. */
     static LocalDate date(byte[] bytes, int start, int end) {
         if (end - start != DATE_LENGTH) {
