@@ -97,7 +97,7 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema, Loading
             for (String name : names) {
                 Relation table = new Relation(session, sql(name));
                 try {
-                    var columns = catalog().schemaOf(table);
+                    var columns = catalog().schemaOf(table, database);
                     List<String> key =
                             catalog().hasHeirs(table) ? List.of() : catalog().primaryKey(table);
                     tables.add(new Table(name, columns, columns.names().containsAll(key) ? key : List.of()));

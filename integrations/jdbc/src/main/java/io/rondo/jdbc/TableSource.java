@@ -225,7 +225,7 @@ record TableSource<R>(
         long wanted = bounded ? wantedSplits(rows, length, snapshot) : 1;
         long nulls = wanted > 1 ? relation.count(columns.hasNull()) : 0;
         List<Clause> ranges = new Key(sample.relation(), columns.columns())
-                .ranges(columns.hasNoNull(), sample.rows() - nulls / sample.oneIn(), wanted);
+                .ranges(sample.where().and(columns.hasNoNull()), sample.rows() - nulls / sample.oneIn(), wanted);
         if (order.whole() && bounded) { // rows that are added above stay out, so that a repeated task reads the same
             Clause last = ranges.remove(ranges.size() - 1);
             ranges.add(columns.greatest()

@@ -8,8 +8,10 @@ import io.rondo.jdbc.connection.Session;
 import io.rondo.jdbc.read.Catalog;
 import io.rondo.jdbc.read.CatalogNotices;
 import io.rondo.jdbc.read.CatalogNotices.Check;
+import io.rondo.jdbc.read.Clause;
 import io.rondo.jdbc.read.Relation;
 import io.rondo.jdbc.read.SourceColumn;
+import io.rondo.jdbc.read.TableSample;
 import java.math.BigDecimal;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -29,6 +31,8 @@ import java.util.UUID;
 
 /** Asks PostgreSQL's system tables. */
 final class PostgresCatalog extends Catalog {
+    private static final int SAMPLED_PAGES = 500;
+
     /** Those of extensions belong to the server's installation, as pg_dump has it. */
     private static final String TABLES = """
             SELECT relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
@@ -152,17 +156,19 @@ final class PostgresCatalog extends Catalog {
     }
 
     @Override
-    protected long sampledPages(Relation relation) throws SQLException {
-        if (!relation.isNamed()) {
-            return 0;
-        }
-        return relation.session()
+    protected Optional<TableSample> sample(Relation table) throws SQLException {
+        long pages = table.session()
                 .query(
                         row -> row.getLong(1),
                         "SELECT max(pg_relation_size(oid)) / current_setting('block_size')::int FROM pg_class"
                                 + " WHERE oid = to_regclass(?) AND relkind = 'r' AND NOT relhassubclass",
-                        relation.sql())
+                        table.sql())
                 .get(0);
+        long oneIn = pages / SAMPLED_PAGES;
+        String sample = table.sql() + " TABLESAMPLE SYSTEM (100.0 / " + oneIn + ") REPEATABLE (0)";
+        return oneIn > 1
+                ? Optional.of(TableSample.counted(new Relation(table.session(), sample), Clause.ALWAYS, oneIn))
+                : Optional.empty();
     }
 
     /** The server has locked all views that it has expanded. */

@@ -4,6 +4,7 @@ import io.rondo.formats.shape.Shape;
 import io.rondo.formats.table.Schema;
 import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Tables;
+import io.rondo.jdbc.connection.Database;
 import io.rondo.jdbc.connection.Session;
 import io.rondo.jdbc.sql.SqlWords;
 import java.math.BigDecimal;
@@ -119,9 +120,9 @@ public class Catalog {
         return List.of();
     }
 
-    /** The number of its pages; 0 unless TABLESAMPLE can take some of them. */
-    protected long sampledPages(Relation relation) throws SQLException {
-        return 0;
+    /** Some rows of a large table, which are found without a scan, and are the same each time. */
+    protected Optional<TableSample> sample(Relation table) throws SQLException {
+        return Optional.empty();
     }
 
     // Queries
@@ -166,6 +167,11 @@ public class Catalog {
     /** Chooses for each column the Java type that holds its values. */
     public Schema schemaOf(Relation table) throws SQLException {
         return Shapes.schemaOf(members(table, "*"));
+    }
+
+    /** The same for one who may open further connections. */
+    public Schema schemaOf(Relation table, Database database) throws Exception {
+        return schemaOf(table);
     }
 
     /** The same for the columns whose types the values of a load must have. */

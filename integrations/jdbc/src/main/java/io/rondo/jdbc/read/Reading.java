@@ -46,6 +46,11 @@ public class Reading {
         return values;
     }
 
+    /** The same, if the session's database has a quicker way to fetch them. */
+    protected RawValues values(Session session) throws SQLException {
+        return values;
+    }
+
     // Queries
 
     /** Whether queries may use LIMIT and window functions, as those of all known databases may. */

@@ -73,13 +73,14 @@ public record Relation(Session session, String sql) {
     }
 
     private List<SourceColumn> describe(String list, List<String> expressions) throws SQLException {
+        RawValues values = reading().values(session);
         try (ResultSet none = select(Clause.of(list), Clause.of("1 = 0")).open(session, 0)) {
             ResultSetMetaData all = none.getMetaData();
             List<SourceColumn> columns = new ArrayList<>();
             for (int i = 1; i <= all.getColumnCount(); i++) {
                 String name = all.getColumnLabel(i);
                 columns.add(new SourceColumn(
-                        reading().values(),
+                        values,
                         name,
                         expressions.isEmpty() ? quoted(name) : "(" + expressions.get(i - 1) + ")",
                         String.valueOf(all.getColumnTypeName(i)),

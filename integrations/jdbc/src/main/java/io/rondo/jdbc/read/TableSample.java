@@ -1,26 +1,24 @@
 package io.rondo.jdbc.read;
 
 import java.sql.SQLException;
+import java.util.Optional;
 
 /**
- * The rows from which a table's size and the bounds of its ranges are found: some pages of a large table if the database can sample them, or else all.
+ * The rows from which a table's size and the bounds of its ranges are found: some of a large table if the database can sample it, or else all.
  *
  * @param oneIn how many rows of the table each stands for
  */
-public record TableSample(Relation relation, long rows, long oneIn) {
-    private static final int PAGES = 500;
+public record TableSample(Relation relation, Clause where, long rows, long oneIn) {
+    /** A smaller sample says little, as when most pages are empty. */
+    private static final int MIN_ROWS = 500;
 
     public static TableSample of(Relation table) throws SQLException {
-        long oneIn = table.catalog().sampledPages(table) / PAGES;
-        if (oneIn > 1) {
-            var sample = new Relation(
-                    table.session(), table.sql() + " TABLESAMPLE SYSTEM (100.0 / " + oneIn + ") REPEATABLE (0)");
-            long rows = sample.count(Clause.ALWAYS);
-            if (rows >= PAGES) { // else most pages are empty, and the sample says little
-                return new TableSample(sample, rows, oneIn);
-            }
-        }
-        return new TableSample(table, table.count(Clause.ALWAYS), 1);
+        Optional<TableSample> sample = table.isNamed() ? table.catalog().sample(table) : Optional.empty();
+        return sample.isPresent() && sample.get().rows >= MIN_ROWS ? sample.get() : counted(table, Clause.ALWAYS, 1);
+    }
+
+    public static TableSample counted(Relation relation, Clause where, long oneIn) throws SQLException {
+        return new TableSample(relation, where, relation.count(where), oneIn);
     }
 
     public long rowsOfTable() {

@@ -3,12 +3,14 @@ package io.rondo.jdbc.sqlite;
 import io.rondo.formats.table.Schema;
 import io.rondo.formats.table.Tables;
 import io.rondo.formats.table.Tables.Role;
+import io.rondo.jdbc.connection.Database;
 import io.rondo.jdbc.connection.Session;
 import io.rondo.jdbc.read.Catalog;
 import io.rondo.jdbc.read.CatalogNotices;
 import io.rondo.jdbc.read.CatalogNotices.Check;
 import io.rondo.jdbc.read.Clause;
 import io.rondo.jdbc.read.Relation;
+import io.rondo.jdbc.read.TableSample;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -79,6 +81,12 @@ final class SqliteCatalog extends Catalog {
     }
 
     @Override
+    protected Optional<TableSample> sample(Relation table) throws SQLException {
+        Optional<RowNumbers> numbers = RowNumbers.of(table);
+        return numbers.isPresent() ? Optional.of(numbers.get().sample()) : Optional.empty();
+    }
+
+    @Override
     protected List<String> viewsNamed(Session session, List<String> names) throws SQLException {
         return session.texts(
                 "SELECT sql FROM sqlite_master WHERE type = 'view' AND lower(name)" + among(names), names.toArray());
@@ -95,8 +103,8 @@ final class SqliteCatalog extends Catalog {
     }
 
     @Override
-    public Schema schemaOf(Relation table) throws SQLException {
-        return SqliteShapes.of(table);
+    public Schema schemaOf(Relation table, Database database) throws Exception {
+        return SqliteShapes.of(table, database);
     }
 
     @Override

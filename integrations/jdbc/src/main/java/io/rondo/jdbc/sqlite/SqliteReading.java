@@ -4,6 +4,7 @@ import io.rondo.jdbc.connection.Database;
 import io.rondo.jdbc.connection.Session;
 import io.rondo.jdbc.read.HeldMoment;
 import io.rondo.jdbc.read.JobSnapshots;
+import io.rondo.jdbc.read.RawValues;
 import io.rondo.jdbc.read.Reading;
 import io.rondo.jdbc.read.SourceColumn;
 import java.nio.file.Files;
@@ -15,7 +16,12 @@ import java.util.Optional;
 /** A file has one writer at a time, so no rows appear behind a position. Tasks read a {@link HeldMoment}. */
 final class SqliteReading extends Reading implements HeldMoment.Transactions {
     SqliteReading() {
-        super(new SqliteCatalog(), new SqliteRawValues());
+        super(new SqliteCatalog(), SqliteRawValues.OF_ANY_ENCODING);
+    }
+
+    @Override
+    protected RawValues values(Session session) throws SQLException {
+        return session.texts("PRAGMA encoding").contains("UTF-8") ? SqliteRawValues.OF_UTF_8 : values();
     }
 
     @Override
