@@ -1,6 +1,10 @@
 package io.rondo.jdbc.postgres;
 
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.jdbc.sql.SqlType;
+import io.rondo.jdbc.write.ColumnValues;
+import io.rondo.jdbc.write.ExactTimes;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.Utf8;
 import java.lang.invoke.MethodHandles;
@@ -10,6 +14,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
 import java.util.List;
@@ -32,6 +37,11 @@ final class BinaryCopy {
 
     static final long EPOCH_DAY = LocalDate.of(2000, 1, 1).toEpochDay();
     static final long EPOCH_SECOND = EPOCH_DAY * 24 * 60 * 60;
+    private static final long MICROS_PER_SECOND = 1_000_000;
+
+    /** The server's times reach further ahead than a long of microseconds, but not as far back. */
+    private static final long FIRST_PLAIN_MICROS =
+            LocalDate.of(1, 1, 1).toEpochSecond(LocalTime.MIDNIGHT, ZoneOffset.UTC) * MICROS_PER_SECOND;
 
     /** A numeric is a sequence of groups of four decimal digits, with the point between two groups. */
     static final int GROUP_DIGITS = 4;
@@ -98,6 +108,84 @@ final class BinaryCopy {
         return true;
     }
 
+    /** The same for a row of columns. */
+    boolean add(long attempt, ColumnValues[] columns, int row) {
+        int start = out.position;
+        boolean added = false;
+        try {
+            writeShort(1 + columns.length);
+            writeLongField(attempt);
+            for (int i = 0; i < columns.length; i++) {
+                if (!writeAsItIs(columns[i], row, forms[i], types[i])
+                        && !write(columns[i].encoded(row), forms[i], types[i])) {
+                    return false;
+                }
+            }
+            added = true;
+            return true;
+        } finally {
+            out.position = added ? out.position : start;
+        }
+    }
+
+    /** Takes the values that have no object, and that {@link PostgresValues} would pass unchanged. Writes nothing for others. */
+    private boolean writeAsItIs(ColumnValues values, int row, Form form, SqlType type) {
+        Column column = values.column();
+        if (!values.asTheyAre() || column.numbers == null || column.isNull(row)) {
+            return false;
+        }
+        long number = column.numbers[row];
+        if (column.compact == null) {
+            return writePrimitive(number, values.type(), form);
+        }
+        return switch (column.compact) {
+            case TEXT ->
+                form == Form.TEXT && writeUtf8(column.packed.bytes, column.start(row), column.length(row), type);
+            case DECIMAL ->
+                form == Form.NUMERIC
+                        && Compact.scale(number) <= type.scale()
+                        && writeDecimal(Compact.unscaled(number), Compact.scale(number), type);
+            case INSTANT, DATE_TIME -> form == Form.TIMESTAMP && writeMicros(number, type);
+        };
+    }
+
+    private boolean writePrimitive(long bits, Class<?> type, Form form) {
+        if (type == Long.class || type == Integer.class || type == Short.class) {
+            return writeWhole(bits, form);
+        } else if (type == Double.class && form == Form.DOUBLE) {
+            writeLongField(bits);
+        } else if (type == Boolean.class && form == Form.BOOLEAN) {
+            writeInt(1);
+            out.writeByte((int) bits);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private boolean writeUtf8(byte[] bytes, int start, int length, SqlType type) {
+        int end = start + length;
+        int at = start;
+        while (at < end && bytes[at] != 0) {
+            at++;
+        }
+        if (at < end || (type.size() >= 0 && length > type.size()) || !Utf8.isValid(bytes, start, end)) {
+            return false;
+        }
+        writeInt(length);
+        out.write(bytes, start, length);
+        return true;
+    }
+
+    private boolean writeMicros(long micros, SqlType type) {
+        boolean fits = (type.size() < 0 || type.size() >= ExactTimes.MICRO_DIGITS || micros % MICROS_PER_SECOND == 0)
+                && micros >= FIRST_PLAIN_MICROS;
+        if (fits) {
+            writeLongField(micros - EPOCH_SECOND * MICROS_PER_SECOND);
+        }
+        return fits;
+    }
+
     private boolean write(Object value, Form form, SqlType type) {
         if (value == null) {
             writeInt(NULL_LENGTH);
@@ -109,11 +197,14 @@ final class BinaryCopy {
         } else if (value instanceof String text) {
             return writeText(text, form);
         } else if (form == Form.NUMERIC && value instanceof BigDecimal number) {
-            return writeDecimal(number, type);
+            return number.precision() <= MAX_DECIMAL_DIGITS
+                    && number.scale() >= 0
+                    && number.scale() <= MAX_DECIMAL_DIGITS
+                    && writeDecimal(number.scaleByPowerOfTen(number.scale()).longValue(), number.scale(), type);
         } else if (form == Form.DATE && value instanceof LocalDate date) {
             writeIntField((int) (date.toEpochDay() - EPOCH_DAY));
         } else if (form == Form.TIMESTAMP && value instanceof LocalDateTime time) {
-            writeLongField((time.toEpochSecond(ZoneOffset.UTC) - EPOCH_SECOND) * 1_000_000
+            writeLongField((time.toEpochSecond(ZoneOffset.UTC) - EPOCH_SECOND) * MICROS_PER_SECOND
                     + time.get(ChronoField.MICRO_OF_SECOND));
         } else if (form == Form.DOUBLE && value instanceof Double number) {
             writeLongField(Double.doubleToLongBits(number));
@@ -156,13 +247,16 @@ final class BinaryCopy {
         return true;
     }
 
-    private boolean writeDecimal(BigDecimal number, SqlType type) {
-        int scale = number.scale();
-        boolean overflows = type.size() >= 0 && number.precision() - scale > type.size() - type.scale();
-        if (scale < 0 || scale > MAX_DECIMAL_DIGITS || number.precision() > MAX_DECIMAL_DIGITS || overflows) {
+    private boolean writeDecimal(long unscaled, int scale, SqlType type) {
+        long digits = Math.abs(unscaled);
+        int precision = 1;
+        for (long limit = 10; digits >= limit; limit *= 10) {
+            precision++;
+        }
+        boolean overflows = type.size() >= 0 && precision - scale > type.size() - type.scale();
+        if (scale > MAX_DECIMAL_DIGITS || precision > MAX_DECIMAL_DIGITS || overflows) {
             return false;
         }
-        long digits = Math.abs(number.scaleByPowerOfTen(scale).longValue());
         int fractionDigits = scale;
         for (; fractionDigits % GROUP_DIGITS != 0; fractionDigits++) {
             digits *= 10;
@@ -174,7 +268,7 @@ final class BinaryCopy {
         writeInt((4 + groups) * Short.BYTES);
         writeShort(groups);
         writeShort(groups - fractionDigits / GROUP_DIGITS - 1); // the power of the base that the first group counts
-        writeShort(number.signum() < 0 ? NEGATIVE : 0);
+        writeShort(unscaled < 0 ? NEGATIVE : 0);
         writeShort(scale);
         out.ensure(groups * Short.BYTES);
         for (int group = groups - 1; group >= 0; group--, digits /= GROUP_BASE) {

@@ -2,6 +2,7 @@ package io.rondo.jdbc.postgres;
 
 import io.rondo.formats.file.ValueText;
 import io.rondo.jdbc.write.Batch;
+import io.rondo.jdbc.write.ColumnValues;
 import io.rondo.jdbc.write.Server;
 import io.rondo.jdbc.write.StagingTable;
 import io.rondo.plan.bytes.ByteOutput;
@@ -38,6 +39,11 @@ final class CopyBatch implements Batch {
         if (text.position > 0 || !binary.add(attempt, values)) {
             addText(attempt, values);
         }
+    }
+
+    @Override
+    public boolean add(long attempt, ColumnValues[] columns, int row) {
+        return text.position == 0 && binary.add(attempt, columns, row);
     }
 
     private void addText(long attempt, Object[] values) {

@@ -7,6 +7,11 @@ public interface Batch {
     /** @param values what {@link Server#encoder} has made, or nulls; the array may be used again */
     void add(long attempt, Object[] values);
 
+    /** Adds a row without making objects of its values. Adds nothing if it returns false or throws. */
+    default boolean add(long attempt, ColumnValues[] columns, int row) {
+        return false;
+    }
+
     boolean isFull();
 
     /**

@@ -24,11 +24,16 @@ import java.util.function.UnaryOperator;
 public record Loading(Optional<ZoneId> zone, boolean ofFiles, String note) {
     public static final Loading USUAL = new Loading(Optional.of(ZoneOffset.UTC), false, "");
 
-    UnaryOperator<Object> encoder(
-            Server server, String table, StagingTable.Column column, ColumnType component, ServerTimes.Reader read)
+    /** Returns the server's encoder itself if all values mean what they say. */
+    UnaryOperator<Object> around(
+            UnaryOperator<Object> encoder,
+            Server server,
+            String table,
+            StagingTable.Column column,
+            ColumnType component,
+            ServerTimes.Reader read)
             throws SQLException {
         SqlType type = column.type();
-        UnaryOperator<Object> encoder = server.encoder(type, component);
         ColumnType element = component;
         while (type.array() && element instanceof ListType list) {
             element = list.element();

@@ -3,6 +3,9 @@ package io.rondo.jdbc.write;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.SinkWriter;
+import io.rondo.engine.data.batch.BatchWriter;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.engine.recorded.reject.RowText;
@@ -14,15 +17,22 @@ import io.rondo.jdbc.sql.SqlType;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
 /** Sends an attempt's rows to a staging table. Each batch is committed, so no transaction lasts as long as a task. */
-public final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judge {
+public class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judge {
     private record EncodedColumn(
-            int field, String quoted, SqlType type, boolean inKey, boolean required, UnaryOperator<Object> encoder) {}
+            int field,
+            String quoted,
+            SqlType type,
+            boolean inKey,
+            boolean required,
+            UnaryOperator<Object> encoder,
+            boolean asTheyAre) {}
 
     /** What the staging table asks of the rows. */
     private record Layout(List<EncodedColumn> columns, Batch batch, boolean hasRanges, ServerTimes times) {}
@@ -64,7 +74,10 @@ public final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSi
                     return layout(server, staging, link);
                 }
             });
-            return new StagingWriter<>(link, database, staging, attempt, layout);
+            RowType<?> type = staging.type();
+            return type.javaClass().isRecord() && type.javaClass() == attempt.valueType() && !type.converts()
+                    ? new OfColumns<>(link, database, staging, attempt, layout)
+                    : new StagingWriter<>(link, database, staging, attempt, layout);
         }
     }
 
@@ -76,26 +89,35 @@ public final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSi
         List<String> required = staging.required(server, staged);
         for (StagingTable.Column column : staged) {
             RowType.Field field = staging.type().fields().get(column.field());
+            UnaryOperator<Object> own = server.encoder(column.type(), field.type());
+            UnaryOperator<Object> encoder = staging.mode()
+                    .loading()
+                    .around(
+                            own,
+                            server,
+                            staging.table(),
+                            column,
+                            field.type(),
+                            (query, text) -> times.of(query, text, link));
             columns.add(new EncodedColumn(
                     column.field(),
                     column.quoted(),
                     column.type(),
                     key.contains(column.field()),
                     required.contains(column.quoted()),
-                    staging.mode()
-                            .loading()
-                            .encoder(
-                                    server,
-                                    staging.table(),
-                                    column,
-                                    field.type(),
-                                    (query, text) -> times.of(query, text, link))));
+                    encoder,
+                    encoder.equals(own)));
         }
         return new Layout(columns, server.newBatch(staging.name(), staged), server.hasWidths(), times);
     }
 
     @Override
     public void write(Object key, R row) throws Exception {
+        add(row);
+        count();
+    }
+
+    private void add(Object row) {
         if (!type.javaClass().isInstance(row)) {
             throw new IllegalPlan("A row must be " + type + ", and this one is "
                     + (row == null ? "null" : "a " + row.getClass().getName()) + ".");
@@ -112,9 +134,62 @@ public final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSi
             }
         }
         batch.add(attempt, values);
+    }
+
+    private void count() throws Exception {
         rows++;
         if (batch.isFull()) {
             flush();
+        }
+    }
+
+    private ColumnValues[] staged(Column[] components) {
+        return Arrays.stream(columns)
+                .map(column -> new ColumnValues(
+                        components[column.field()], type.classOf(column.field()), column.encoder(), column.asTheyAre()))
+                .toArray(ColumnValues[]::new);
+    }
+
+    private void write(Column[] components, ColumnValues[] staged, int row) throws Exception {
+        try {
+            if (!batch.add(attempt, staged, row)) {
+                for (int i = 0; i < staged.length; i++) {
+                    values[i] = staged[i].encoded(row);
+                }
+                batch.add(attempt, values);
+            }
+        } catch (BadValue e) { // its message shows the record
+            Object[] all = new Object[type.fields().size()];
+            Arrays.setAll(all, field -> components[field].get(row, type.classOf(field)));
+            add(type.create(all));
+        }
+        count();
+    }
+
+    /** For records whose components are the values of their columns. */
+    private static final class OfColumns<R> extends StagingWriter<R> implements BatchWriter {
+        private int row = -1;
+
+        OfColumns(Link link, Database database, StagingTable staging, Attempt attempt, Layout layout) {
+            super(link, database, staging, attempt, layout);
+        }
+
+        @Override
+        public void write(Column[] components, int[] listed, int count) {
+            ColumnValues[] staged = super.staged(components);
+            try {
+                for (int i = 0; i < count; i++) {
+                    row = listed[i];
+                    super.write(components, staged, row);
+                }
+            } catch (Exception e) {
+                throw new ConnectorFailure(super.database.nameOf(super.staging.table()), e);
+            }
+        }
+
+        @Override
+        public int refusedRow() {
+            return row;
         }
     }
 

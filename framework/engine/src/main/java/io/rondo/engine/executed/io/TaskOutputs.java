@@ -84,7 +84,7 @@ public final class TaskOutputs implements Closeable {
         return open[output].emitter;
     }
 
-    /** Takes batches for the file of an output that is open. Empty unless there is one file, whose format can. */
+    /** Takes batches for an output that is open. Empty unless it has one file or a sink, whose writer can. */
     public Optional<BatchWriter> batches(int output) {
         return open[output].batches;
     }
@@ -237,7 +237,11 @@ public final class TaskOutputs implements Closeable {
                 throw new ConnectorFailure(sink.name(), e);
             }
         };
-        OpenOutput direct = new OpenOutput(emitter, Optional.empty(), () -> {
+        Optional<BatchWriter> batches = writer instanceof BatchWriter columns
+                        && PlainRecords.isPlainRow(plan.types().valueClass())
+                ? Optional.of(columns)
+                : Optional.empty();
+        OpenOutput direct = new OpenOutput(emitter, batches, () -> {
             receipts.put(output, ConnectorFailure.calling(sink.name(), () -> Participant.checked(writer.prepare())));
             release(writer);
         });
