@@ -100,20 +100,19 @@ final class AppendProof {
                     + INDEXED_BYTES);
         }
         unique.forEach(key -> key.forEach(column -> demands.add(column + " IS NOT NULL")));
-        if (count(load, "count(*) FILTER (WHERE " + String.join(" AND ", demands) + ")") != load.rows()) {
+        StringBuilder counts = new StringBuilder("count(*) FILTER (WHERE " + String.join(" AND ", demands) + ")");
+        unique.forEach(key -> counts.append(", count(DISTINCT (" + String.join(", ", key) + "))"));
+        List<String> found =
+                server.rows("SELECT " + counts + " FROM " + load.source()).get(0);
+        if (!found.stream().allMatch(Long.toString(load.rows())::equals)) {
             return false;
         }
         for (List<String> key : unique) {
-            if (count(load, "count(DISTINCT (" + String.join(", ", key) + "))") != load.rows()
-                    || meetsOldRow(load, key)) {
+            if (meetsOldRow(load, key)) {
                 return false;
             }
         }
         return true;
-    }
-
-    private long count(Load load, String aggregate) throws SQLException {
-        return server.number("SELECT " + aggregate + " FROM " + load.source());
     }
 
     private boolean meetsOldRow(Load load, List<String> key) throws SQLException {
