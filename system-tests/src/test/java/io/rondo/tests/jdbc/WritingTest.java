@@ -204,6 +204,28 @@ class WritingTest {
         assertEquals(List.of("1", "2"), schema.sql("SELECT id FROM sales ORDER BY id"));
     }
 
+    @Test
+    void theRowsOfANewTableOfSqliteAreCheckedBeforeTheDecision() throws Exception {
+        use(Kind.SQLITE);
+        schema.sql("DROP TABLE sales");
+        WriteMode creating = APPEND.creatingTable("id", "country");
+        assertRefusedBeforeTheDecision("UNIQUE constraint", creating, sale(1, "NL", 1), sale(1, "NL", 2));
+        assertRefusedBeforeTheDecision("NOT NULL constraint", creating, sale(1, "NL", 1), sale(2, null, 2));
+        try (Job<Sale> job = job(creating)) {
+            String receipt = job.stage(List.of(sale(1, "NL", 1), sale(1, "BE", 2)));
+            assertRefused("has 2 of the 3 rows", () -> job.prepare(receipt.replaceFirst("2$", "3")));
+            job.prepare(receipt).publish();
+        }
+        assertEquals(List.of("BE", "NL"), schema.sql("SELECT country FROM sales ORDER BY country"));
+    }
+
+    @Test
+    void aFileOfSqliteThatTheUrlOpensForReadingIsNotWritten() throws Exception {
+        use(Kind.SQLITE);
+        var job = new Job<>(Jdbc.database(schema.url() + "&open_mode=1").table("sales", Sale.class));
+        assertRefused("readonly", () -> job.stage(List.of(sale(3, "NL", 1))));
+    }
+
     record Couponed(
             long id,
             String country,
@@ -1084,7 +1106,7 @@ class WritingTest {
         String columns = "arrival serial, id bigint, small smallint, whole int, single real, wide float8, free numeric,"
                 + " price numeric(8, 2), flag boolean, day date, moment timestamptz, words varchar(20), document jsonb";
         schema.sql("CREATE TABLE by_bytes (" + columns + ", other int); CREATE TABLE by_text (" + columns
-                + ", other inet)");
+                + ", other inet); CREATE TABLE by_columns (" + columns + ", other int)");
         long seed = Long.getLong("rondo.seed", System.nanoTime());
         Random random = new Random(seed);
         List<Plain> rows = LongStream.range(0, 3000)
@@ -1093,11 +1115,20 @@ class WritingTest {
 
         write("by_bytes", Plain.class, APPEND, rows);
         write("by_text", Plain.class, APPEND, rows);
+        writeColumns("by_columns", Plain.class, rows);
 
-        assertEquals(
-                List.of("3000"),
-                schema.sql("SELECT count(*) FROM by_bytes b JOIN by_text t ON b::text = t::text"),
-                "seed " + seed);
+        for (String table : List.of("by_bytes", "by_columns")) {
+            assertEquals(
+                    List.of("3000"),
+                    schema.sql("SELECT count(*) FROM " + table + " b JOIN by_text t ON b::text = t::text"),
+                    table + ", seed " + seed);
+        }
+    }
+
+    private <R extends Record> void writeColumns(String table, Class<R> type, List<R> rows) throws Exception {
+        try (Job<R> job = new Job<>(Jdbc.database(schema.url()).table(table, type))) {
+            job.prepare(job.stageAsColumns(type, rows)).publish();
+        }
     }
 
     private <R extends Record> void replace(WrittenValues.Table<R> table) throws Exception {
@@ -1124,6 +1155,43 @@ class WritingTest {
                     assertThrows(RuntimeException.class, () -> writeOne(table, unfit.row()), unfit::toString);
             assertTrue(new ConnectorFailure("", refusal).isRefusal(), refusal::toString);
             assertTrue(refusal.getMessage().matches("(?s).*column.{1,40}v\\b.*"), refusal::toString);
+            Throwable ofColumns = assertThrows(RuntimeException.class, () -> writeOneAsColumns(table, unfit.row()));
+            assertEquals(
+                    refusal.getClass(),
+                    (ofColumns instanceof ConnectorFailure ? ofColumns.getCause() : ofColumns).getClass());
+            assertTrue(ofColumns.getMessage().matches("(?s).*column.{1,40}v\\b.*"), ofColumns::toString);
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private <R extends Record> void writeOneAsColumns(String table, R row) throws Exception {
+        writeColumns(table, (Class<R>) row.getClass(), List.of(row));
+    }
+
+    record Stored(BigDecimal number, String text, LocalDate day) {}
+
+    @Test
+    void aNumericColumnOfSqliteKeepsNumbersAndWhatOnlyLooksLikeThem() throws Exception {
+        schema = databases.newSchema(Kind.SQLITE);
+        schema.sql("CREATE TABLE stored (number NUMERIC, text NUMERIC, day DATE)");
+        List<Stored> rows = List.of(
+                new Stored(new BigDecimal("-9223372036854775808.00"), "1-2", LocalDate.of(10000, 1, 1)),
+                new Stored(new BigDecimal("1E+19"), "e5", LocalDate.of(33, 2, 1)),
+                new Stored(new BigDecimal("0.00"), "1e", LocalDate.of(2024, 2, 29)),
+                new Stored(new BigDecimal("5.180"), "-7", LocalDate.of(2024, 3, 1)));
+        write("stored", Stored.class, APPEND, rows);
+        assertEquals(
+                List.of(
+                        "integer text 1-2 +10000-01-01",
+                        "real text e5 0033-02-01",
+                        "integer text 1e 2024-02-29",
+                        "real integer -7 2024-03-01"),
+                schema.sql("SELECT concat_ws(' ', typeof(number), typeof(text), text, day) FROM stored"));
+        assertRefused(
+                "would turn", () -> write("stored", Stored.class, APPEND, List.of(new Stored(null, "+1e-3", null))));
+        for (String number : List.of("9223372036854775808", "1E+400", "1.2345E-322")) {
+            List<Stored> row = List.of(new Stored(new BigDecimal(number), null, null));
+            assertRefused("Round it", () -> write("stored", Stored.class, APPEND, row));
         }
     }
 

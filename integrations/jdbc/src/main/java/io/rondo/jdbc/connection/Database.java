@@ -82,8 +82,8 @@ public record Database(JdbcUrl url, Callable<String> password, Optional<String> 
 
     public Session connectOnce(Driver driver, Map<String, String> more) throws Exception {
         Properties properties = new Properties();
-        properties.putAll(more);
         properties.putAll(dialect().properties(url.text()));
+        properties.putAll(more);
         Optional.ofNullable(password.call()).ifPresent(secret -> properties.put("password", secret));
 
         try {

@@ -46,6 +46,7 @@ import java.util.stream.Collectors;
  * marker. So calls exclude each other by a named lock, which lasts as long as their session.
  */
 final class MariaDbServer extends Server {
+    private static final int STATEMENT_VALUES = 4096;
     private static final String PART = "(`(?:[^`]|``)+`|\"(?:[^\"]|\"\")+\"|[^\\s.`\"]+)";
     private static final Pattern NAME = Pattern.compile("\\s*(?:" + PART + "\\s*\\.\\s*)?" + PART + "\\s*");
 
@@ -428,7 +429,7 @@ final class MariaDbServer extends Server {
 
     @Override
     public Batch newBatch(String staging, List<StagingTable.Column> columns) {
-        return new InsertBatch(staging, StagingTable.names(columns));
+        return new InsertBatch(staging, StagingTable.names(columns), STATEMENT_VALUES);
     }
 
     @Override

@@ -7,12 +7,17 @@ import io.rondo.jdbc.read.Reading;
 import io.rondo.jdbc.write.Server;
 import io.rondo.jdbc.write.Writing;
 import java.sql.SQLException;
+import java.util.Locale;
 import java.util.Map;
 
 /** SQLite, whose database is a local file. */
 public final class SqliteDialect implements Writing, Reading.Provider {
     private static final Reading READING = new SqliteReading();
-    private static final Map<String, String> READ_WRITE = Map.of("open_mode", "2");
+
+    /** Flags for opening a file. The driver takes a lock of its own around each call, so SQLite needs none. */
+    private static final int READ_WRITE_WITHOUT_MUTEX = 0x8002;
+
+    private static final int CREATE = 0x4;
     private static final int CANNOT_OPEN = 14;
 
     @Override
@@ -38,9 +43,21 @@ public final class SqliteDialect implements Writing, Reading.Provider {
         throw new IllegalPlan("SQLite has no schemas. Leave out " + schema + ".");
     }
 
+    /** The driver would prefer a property to the URL's parameter. */
+    @Override
+    public Map<String, String> properties(String url) {
+        return url.toLowerCase(Locale.ROOT).contains("open_mode")
+                ? Map.of()
+                : Map.of(
+                        "open_mode",
+                        Integer.toString(READ_WRITE_WITHOUT_MUTEX | CREATE),
+                        "jdbc.get_generated_keys",
+                        "false");
+    }
+
     @Override
     public Map<String, String> onlyIfExists() {
-        return READ_WRITE;
+        return Map.of("open_mode", Integer.toString(READ_WRITE_WITHOUT_MUTEX));
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.rondo.jdbc.write.Batch;
 import io.rondo.jdbc.write.DeclaredTypes;
 import io.rondo.jdbc.write.InsertBatch;
 import io.rondo.jdbc.write.Load;
+import io.rondo.jdbc.write.LoadRules;
 import io.rondo.jdbc.write.Marker;
 import io.rondo.jdbc.write.Server;
 import io.rondo.jdbc.write.StagingTable;
@@ -32,6 +33,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +41,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -50,6 +54,12 @@ final class SqliteServer extends Server {
     private static final String STAGING = "rondo_staging";
     private static final int BUSY_MILLIS = 30_000;
 
+    /** A longer statement is slow to compile, and its copies of the values outgrow the processor's cache. */
+    private static final int STATEMENT_VALUES = 256;
+
+    /** Each page is a system call. */
+    private static final int STAGING_PAGE_BYTES = 1 << 15;
+
     /** The codes of bad SQL, a read-only file, a value that is too long, a constraint, and a wrong type. */
     private static final Set<Integer> REFUSALS = Set.of(1, 8, 18, 19, 20);
 
@@ -60,8 +70,16 @@ final class SqliteServer extends Server {
     private static final TableMarker.Syntax MARKER_SYNTAX =
             new TableMarker.Syntax("", "", "receipts", "?", "datetime('now', '-7 days')");
 
+    /** The writers of one process queue for a staging file. SQLite would let them sleep while the file is free. */
+    private static final List<Lock> TURNS =
+            Stream.<Lock>generate(() -> new ReentrantLock(true)).limit(64).toList();
+
     private final Path file;
     private final Path stagingFile;
+
+    /** The loads whose targets the current transaction has created. */
+    private final Set<Load> creating = new HashSet<>();
+
     private boolean attached;
     private long brokenReferences = -1;
 
@@ -94,6 +112,7 @@ final class SqliteServer extends Server {
     /** A transaction that has read cannot wait for its turn to write, so it takes its turn first. */
     @Override
     public void begin() throws SQLException {
+        creating.clear();
         run("BEGIN IMMEDIATE");
     }
 
@@ -272,7 +291,9 @@ final class SqliteServer extends Server {
         } catch (IOException e) {
             throw new SQLException("The staging file " + stagingFile + " cannot be created: " + e.getMessage(), e);
         }
-        return "CREATE TABLE IF NOT EXISTS " + staging(name);
+        String table = staging(name);
+        run("PRAGMA " + STAGING + ".page_size = " + STAGING_PAGE_BYTES);
+        return "CREATE TABLE IF NOT EXISTS " + table;
     }
 
     /** Those who may not read the database may not open this file either, not even while it is empty. */
@@ -331,16 +352,22 @@ final class SqliteServer extends Server {
     /** Commits are slow, and an immediate transaction would lock the database too. */
     @Override
     public void insertStaged(Work inserts) throws SQLException {
-        run("BEGIN");
-        orRollBack(() -> {
-            inserts.run();
-            run("COMMIT");
-        });
+        Lock turn = TURNS.get(Math.floorMod(stagingFile.hashCode(), TURNS.size()));
+        turn.lock();
+        try {
+            run("BEGIN");
+            orRollBack(() -> {
+                inserts.run();
+                run("COMMIT");
+            });
+        } finally {
+            turn.unlock();
+        }
     }
 
     @Override
     public Batch newBatch(String staging, List<StagingTable.Column> columns) {
-        return new InsertBatch(staging, StagingTable.names(columns));
+        return new InsertBatch(staging, StagingTable.names(columns), STATEMENT_VALUES);
     }
 
     @Override
@@ -374,11 +401,48 @@ final class SqliteServer extends Server {
 
     @Override
     public void enter(Load load) throws SQLException {
-        if (!load.change().definition().isEmpty()) {
-            run("CREATE TABLE IF NOT EXISTS " + load.table() + " ("
-                    + load.change().definition() + ")");
+        if (!load.change().definition().isEmpty() && !exists(load.table())) {
+            run("CREATE TABLE " + load.table() + " (" + load.change().definition() + ")");
+            creating.add(load);
         }
         alter(load.table(), load.change().alterations());
+    }
+
+    /** A table that the job creates has no constraints but NOT NULL and its key, and those take only a query. */
+    @Override
+    public boolean provesAccepted(List<Load> loads) throws SQLException {
+        for (Load load : loads) {
+            boolean onlyInserts = load.appends() || load.change().replaced().equals(LoadRules.ALL_ROWS);
+            if (!creating.contains(load)
+                    || !onlyInserts
+                    || !load.types().equals(columns(load.table()))
+                    || !fitsNewTable(load)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Evidence: the staging table has as many rows as the receipts say, and as many of them meet the constraints. */
+    private boolean fitsNewTable(Load load) throws SQLException {
+        String table = bareName(load.table());
+        StringBuilder fits = new StringBuilder("CASE WHEN 0 THEN NULL");
+        for (String column : session.texts("SELECT name FROM pragma_table_info(?) WHERE [notnull]", table)) {
+            fits.append(" WHEN " + quoted(column) + " IS NULL THEN NULL");
+        }
+        // Such a key may be the row's own number.
+        for (String column :
+                session.texts("SELECT name FROM pragma_table_info(?) WHERE pk AND type LIKE 'integer'", table)) {
+            fits.append(" WHEN typeof(" + quoted(column) + ") <> 'integer' THEN NULL");
+        }
+        List<String> counts = rows("SELECT count(*), count(" + fits + " ELSE 1 END) FROM " + load.source())
+                .get(0);
+        String key =
+                Load.each(session.texts("SELECT name FROM pragma_table_info(?) WHERE pk", table), this::quoted, ", ");
+        return counts.stream().allMatch(Long.toString(load.rows())::equals)
+                && (key.isEmpty()
+                        || rows("SELECT 1 FROM " + load.source() + " GROUP BY " + key + " HAVING count(*) > 1 LIMIT 1")
+                                .isEmpty());
     }
 
     @Override

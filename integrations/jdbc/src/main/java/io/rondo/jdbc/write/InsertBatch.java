@@ -15,24 +15,27 @@ public final class InsertBatch implements Batch {
     private static final int FULL_BYTES = 2 << 20;
     private static final int BYTES_OF_NUMBER = 24;
 
-    /** SQLite allows 32,766, but compiles a long statement slowly. */
-    private static final int STATEMENT_PARAMETERS = 4096;
-
     private final String staging;
     private final List<String> columns;
     private final int width;
+    private final int statementValues;
     private final List<Object> parameters = new ArrayList<>();
     private long bytes;
 
-    public InsertBatch(String staging, List<String> columns) {
+    /** That of all rows, which the statement has as a literal. */
+    private long attempt;
+
+    /** @param statementValues about how many values a statement has */
+    public InsertBatch(String staging, List<String> columns, int statementValues) {
+        this.statementValues = statementValues;
         this.staging = staging;
         this.columns = columns;
-        this.width = columns.size() + 1;
+        this.width = columns.size();
     }
 
     @Override
     public void add(long attempt, Object[] values) {
-        parameters.add(attempt);
+        this.attempt = attempt;
         for (Object value : values) {
             parameters.add(value instanceof byte[] array ? array.clone() : value);
             bytes += BYTES_OF_NUMBER
@@ -47,15 +50,14 @@ public final class InsertBatch implements Batch {
 
     @Override
     public long send(Server server, int arrived) throws SQLException {
-        String table = server.staging(staging);
         List<Object> missing = parameters.subList(arrived * width, parameters.size());
         LongAdder added = new LongAdder();
-        server.insertStaged(() -> added.add(insert(server, table, missing)));
+        server.insertStaged(() -> added.add(insert(server, server.staging(staging), missing)));
         return added.sum();
     }
 
     private long insert(Server server, String table, List<Object> values) throws SQLException {
-        int step = Math.max(1, STATEMENT_PARAMETERS / width) * width;
+        int step = Math.max(1, statementValues / width) * width;
         int whole = values.size() - values.size() % step;
         return insert(server, table, values.subList(0, whole), step)
                 + insert(server, table, values.subList(whole, values.size()), values.size() - whole);
@@ -67,7 +69,7 @@ public final class InsertBatch implements Batch {
             return 0;
         }
         long added = 0;
-        String row = "(?" + ", ?".repeat(columns.size()) + ")";
+        String row = "(" + attempt + ", ?".repeat(columns.size()) + ")";
         String sql = "INSERT INTO " + table + " (rondo_attempt, " + String.join(", ", columns) + ") VALUES "
                 + String.join(", ", Collections.nCopies(step / width, row));
         try (PreparedStatement insert = server.session.connection().prepareStatement(sql)) {
