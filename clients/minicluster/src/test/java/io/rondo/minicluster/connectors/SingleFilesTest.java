@@ -1,5 +1,10 @@
 package io.rondo.minicluster.connectors;
 
+import io.rondo.formats.Parquet;
+import io.rondo.formats.Json;
+import java.util.Objects;
+import java.time.LocalDateTime;
+import java.math.BigDecimal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -57,6 +62,67 @@ class SingleFilesTest {
                     .map(sale -> new Sale(2 * sale.id()))
                     .sortedByDescending(Sale::id)
                     .write(Csv.rows(args.get(0)).mode(SaveMode.OVERWRITE).asFile());
+        }
+    }
+
+    record Order(long id, String title, BigDecimal amount, LocalDateTime placed) {
+        static Order of(long id) {
+            return new Order(
+                    id,
+                    id % 7 == 0 ? null : "order \"" + id % 5000 + "\", with ü",
+                    BigDecimal.valueOf(id, 2),
+                    LocalDateTime.of(2025, 1, 1, 0, 0).plusSeconds(id));
+        }
+    }
+
+    record Basket(long id, List<String> items) {}
+
+    /** Writes files of each kind from several tasks, of which the last two have no rows. */
+    static final class Pieces implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            var ids = plan.read(Range.of(150_000, 5)).mapWithKey((id, nothing) -> id).filter(id -> id < 90_000);
+            var orders = ids.map(id -> Order.of(id));
+            orders.write(Parquet.rows(args.get(0) + "/a.parquet").asFile());
+            orders.write(Json.rows(args.get(0) + "/a.json").asFile());
+            orders.write(Csv.rows(args.get(0) + "/a.csv.gz").compressed("gzip").asFile());
+            ids.map(id -> new Basket(id, List.of("item " + id))).write(Parquet.rows(args.get(0) + "/nested.parquet").asFile());
+        }
+    }
+
+    /** Writes each of those files again as text. */
+    static final class ReadPieces implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            String at = args.get(0);
+            var inputs = List.of(
+                    Parquet.rows(at + "/a.parquet", Order.class),
+                    Json.rows(at + "/a.json", Order.class),
+                    Csv.rows(at + "/a.csv.gz", Order.class));
+            for (int i = 0; i < inputs.size(); i++) {
+                plan.read(inputs.get(i))
+                        .map(order -> new Sale(
+                                order.amount().compareTo(Order.of(order.id()).amount()) == 0
+                                                && Objects.equals(order.title(), Order.of(order.id()).title())
+                                                && order.placed().equals(Order.of(order.id()).placed())
+                                        ? order.id()
+                                        : -1))
+                        .write(Csv.rows(at + "/" + i + ".ids").asFile());
+            }
+            plan.read(Parquet.rows(at + "/nested.parquet", Basket.class))
+                    .map(basket -> new Sale(basket.items().equals(List.of("item " + basket.id())) ? basket.id() : -1))
+                    .write(Csv.rows(at + "/3.ids").asFile());
+        }
+    }
+
+    @Test
+    void thePiecesOfAllTasksFormOneFile(MiniCluster cluster) throws IOException {
+        JobStatus end = cluster.run(Pieces.class, 3, directory.toString());
+        assertEquals(JobState.SUCCEEDED, end.state(), () -> String.valueOf(end.failure()));
+        assertEquals(4 * 90_000L, end.counters().get("rondo.reduce-output-records"));
+        run(cluster, ReadPieces.class, directory.toString());
+        for (int i = 0; i < 4; i++) {
+            assertEquals(table(LongStream.range(0, 90_000)), Files.readString(directory.resolve(i + ".ids")));
         }
     }
 

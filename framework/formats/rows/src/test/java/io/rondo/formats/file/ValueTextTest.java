@@ -1,5 +1,8 @@
 package io.rondo.formats.file;
 
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
+import java.time.Instant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.formats.row.ScalarType;
@@ -32,8 +35,14 @@ class ValueTextTest {
             int nanos = random.nextInt(10) * (int) Math.pow(10, random.nextInt(9));
             for (Object value : List.of(
                     BigDecimal.valueOf(number, random.nextInt(-2, 22)),
+                    Instant.ofEpochSecond(number >> 23, nanos),
                     LocalDateTime.ofEpochSecond(number >> 23, nanos, ZoneOffset.UTC))) {
                 assertEquals(ScalarType.format(value), text(out -> ValueText.write(value, out)));
+                Column column = Column.ofCompact(Compact.of(value.getClass()), 1);
+                column.set(0, value);
+                if (column.compact != null) {
+                    assertEquals(ScalarType.format(value), text(out -> ValueText.writeCompact(column, 0, out)));
+                }
             }
         }
     }

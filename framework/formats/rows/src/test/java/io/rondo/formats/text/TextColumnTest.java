@@ -1,5 +1,7 @@
 package io.rondo.formats.text;
 
+import io.rondo.engine.data.batch.Compact;
+import java.util.Arrays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -99,6 +101,23 @@ class TextColumnTest {
         assertNotSame(get(cache, "a"), get(cache, "a"));
     }
 
+    @Test
+    void aValueWithoutANumberKeepsTheRowsBeforeIt() {
+        for (List<Object> values : List.<List<Object>>of(
+                List.of(new BigDecimal("1.50"), new BigDecimal("1e40")),
+                List.of(Instant.ofEpochSecond(-1, 1000), Instant.ofEpochSecond(1, 1)),
+                List.of("ü", "\uDCC3\uDCA9"))) {
+            Class<?> type = values.getFirst().getClass();
+            Column column = Column.ofObjects(3);
+            column.makeCompact(Compact.of(type));
+            column.set(0, values.getFirst());
+            column.set(1, null);
+            assertSame(Compact.of(type), column.compact);
+            column.set(2, values.getLast());
+            assertEquals(Arrays.asList(values.getFirst(), null, values.getLast()), Arrays.asList(column.objects));
+        }
+    }
+
     private static Object get(ValueCache cache, String text) {
         return cache.get((text + " ".repeat(ValueCache.KEY_BYTES)).getBytes(StandardCharsets.UTF_8), 0, text.length());
     }
@@ -137,12 +156,20 @@ class TextColumnTest {
             var parser = new TextColumn(type, column, 1, style, null);
             for (String text : texts) {
                 byte[] bytes = ("7" + text + "7".repeat(TextColumn.PADDING)).getBytes(StandardCharsets.UTF_8);
+                Column compact = Column.of(type.javaClass(), 1);
+                var ofBatch = new TextColumn(type, compact, 1000, style, null);
+                ofBatch.beginBatch(0);
+                Object inBatch = outcome(() -> {
+                    ofBatch.set(0, bytes, 1, bytes.length - TextColumn.PADDING);
+                    return compact.get(0, type.javaClass());
+                });
                 Object found = outcome(() -> {
                     parser.set(0, bytes, 1, bytes.length - TextColumn.PADDING);
                     return column.get(0, type.javaClass());
                 });
                 assertEquals(
                         outcome(() -> type.parse(text, style)), found, () -> text + " as " + type + ", seed " + seed);
+                assertEquals(found, inBatch, () -> text + " as a compact " + type + ", seed " + seed);
             }
         }
     }
