@@ -200,7 +200,8 @@ final class AccessTable implements AutoCloseable {
                 new ChunkRequest.Get(chunk, 0, 1),
                 new ChunkRequest.Locate(chunk),
                 new ChunkRequest.Verify(chunk),
-                new ChunkRequest.Put(chunk, 0));
+                new ChunkRequest.Put(chunk, 0),
+                new ChunkRequest.PutSeveral(List.of(new ChunkRequest.Part(chunk, 1)), 0));
         assertEquals(ChunkRequest.class.getPermittedSubclasses().length, requests.size() + 1);
         for (ChunkRequest plain : requests) {
             for (ChunkRequest request :
@@ -209,7 +210,7 @@ final class AccessTable implements AutoCloseable {
                         "chunk: " + plain.getClass().getSimpleName()
                                 + (request.equals(plain) ? ", no token" : ", owner's token to read"),
                         actor -> {
-                            if (plain instanceof ChunkRequest.Put) {
+                            if (plain instanceof ChunkRequest.Put || plain instanceof ChunkRequest.PutSeveral) {
                                 try (BulkWriter writer =
                                         actor.bulk().client(node).write(wire.encode(request))) {
                                     writer.finish();

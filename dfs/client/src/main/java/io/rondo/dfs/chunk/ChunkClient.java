@@ -1,5 +1,6 @@
 package io.rondo.dfs.chunk;
 
+import io.rondo.base.checksum.Crc32c;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -11,9 +12,12 @@ import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.placement.SlotChooser;
 import io.rondo.dfs.placement.SlotTable;
+import io.rondo.dfs.protocol.ChunkRequest;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +113,38 @@ public final class ChunkClient implements AutoCloseable {
     public ChunkRef tryWrite(String writerId, int index, byte[] bytes, int length) {
         PendingChunk body = PendingChunk.of(bytes, length);
         body.end();
-        return trySlots(begin(writerId, index, body), writerId, index, body);
+        return trySlots(begin(writerId, index, body), body).reference();
+    }
+
+    /** The only chunk of a writer id. It has at least one byte. */
+    public record Small(String writerId, byte[] bytes) {}
+
+    /**
+     * Writes small chunks durably, as one transfer to one slot. Like {@link #tryWrite}, it does not retry for the timeout.
+     *
+     * @param strays gets the names of the failed tries that have left a replica on some node
+     */
+    public List<ChunkRef> tryWrite(List<Small> chunks, Collection<ChunkId> strays) {
+        int slot = SlotTable.slotOf(chunks.get(0).writerId(), 0);
+        PendingChunk body = new PendingChunk();
+        List<ChunkRequest.Part> parts = new ArrayList<>();
+        for (Small chunk : chunks) {
+            body.add(chunk.bytes(), 0, chunk.bytes().length);
+            parts.add(part(chunk.writerId(), 0, slot, chunk.bytes().length));
+        }
+        body.end();
+        try {
+            List<ChunkRequest.Part> stored =
+                    trySlots(begin(parts, tables.current(), body), body).parts();
+            List<ChunkRef> references = new ArrayList<>();
+            for (int i = 0; i < chunks.size(); i++) {
+                byte[] bytes = chunks.get(i).bytes();
+                references.add(new ChunkRef(stored.get(i).id(), bytes.length, Crc32c.of(bytes, 0, bytes.length)));
+            }
+            return references;
+        } finally {
+            strays.addAll(body.strays());
+        }
     }
 
     /**
@@ -130,8 +165,22 @@ public final class ChunkClient implements AutoCloseable {
     }
 
     private ChunkUpload begin(String writerId, int index, int slot, SlotTable table, PendingChunk body) {
-        ChunkId id = new ChunkId(writerId, index, NONCES.nextLong(), slot);
-        return new ChunkUpload(id, body, table, network, this::startSender, unresponsive, idleMillis);
+        return begin(List.of(part(writerId, index, slot, body.length())), table, body);
+    }
+
+    private ChunkUpload begin(List<ChunkRequest.Part> parts, SlotTable table, PendingChunk body) {
+        return new ChunkUpload(parts, body, table, network, this::startSender, unresponsive, idleMillis);
+    }
+
+    /** Each try has a new name. */
+    private static ChunkRequest.Part part(String writerId, int index, int slot, int length) {
+        return new ChunkRequest.Part(new ChunkId(writerId, index, NONCES.nextLong(), slot), length);
+    }
+
+    private static List<ChunkRequest.Part> renamed(List<ChunkRequest.Part> parts, int slot) {
+        return parts.stream()
+                .map(tried -> part(tried.id().writerId(), tried.id().index(), slot, tried.length()))
+                .toList();
     }
 
     private void startSender(Runnable sender) {
@@ -160,7 +209,7 @@ public final class ChunkClient implements AutoCloseable {
         ChunkUpload upload = begun;
         while (true) {
             try {
-                return trySlots(upload, writerId, index, body);
+                return trySlots(upload, body).reference();
             } catch (RondoException e) {
                 if (!e.is(ErrorCode.STORE_UNREACHABLE) || System.nanoTime() - end > 0) {
                     throw e;
@@ -175,7 +224,8 @@ public final class ChunkClient implements AutoCloseable {
         }
     }
 
-    private ChunkRef trySlots(ChunkUpload first, String writerId, int index, PendingChunk body) {
+    /** Returns the try that has succeeded. */
+    private ChunkUpload trySlots(ChunkUpload first, PendingChunk body) {
         ChunkUpload upload = first;
         Exception failure = null;
         Set<String> failed = new HashSet<>();
@@ -188,10 +238,10 @@ public final class ChunkClient implements AutoCloseable {
                 if (!failures.isEmpty()) {
                     tables.refreshSoon(threads); // a restarted node may have another address
                 }
-                return upload.reference();
+                return upload;
             }
             if (failures.size() < upload.owners().size()) {
-                body.addStray(upload.id());
+                upload.parts().forEach(part -> body.addStray(part.id()));
             }
             if (failures.values().stream().anyMatch(PendingChunk.IdleTimeout.class::isInstance)) {
                 attempt--; // the writer was idle, not a node; happens once, as the body is complete now
@@ -209,7 +259,7 @@ public final class ChunkClient implements AutoCloseable {
                 }
             }
             if (attempt + 1 < MAX_SLOTS) {
-                upload = begin(writerId, index, slot, tables.refresh(), body);
+                upload = begin(renamed(upload.parts(), slot), tables.refresh(), body);
             }
         }
         if (failure instanceof RondoException known

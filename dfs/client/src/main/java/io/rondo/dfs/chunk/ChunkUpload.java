@@ -15,34 +15,38 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** Sends a chunk to all owners of its slot at the same time. */
+/** Sends a chunk, or several small ones of one slot, to all owners of the slot at the same time. */
 public final class ChunkUpload {
     private static final Wire<ChunkRequest> REQUEST = Wire.of(ChunkRequest.class);
 
-    private final ChunkId id;
+    private final List<ChunkRequest.Part> parts;
     private final PendingChunk body;
     private final List<NodeInfo> owners;
     private final UnresponsiveNodes unresponsive;
     private final List<ReplicaUpload> replicas = new ArrayList<>();
 
     /**
+     * @param parts the chunks that the body consists of. The length of a single one is not used, as it may still grow
      * @param table says which nodes get the chunk
      * @param unresponsive gets the nodes that did not answer in time
      * @param idleMillis how long senders wait for more bytes
      */
     ChunkUpload(
-            ChunkId id,
+            List<ChunkRequest.Part> parts,
             PendingChunk body,
             SlotTable table,
             BulkNetwork network,
             Executor threads,
             UnresponsiveNodes unresponsive,
             long idleMillis) {
-        this.id = id;
+        this.parts = parts;
         this.body = body;
-        this.owners = table.owners(id.slot());
+        this.owners = table.owners(slot());
         this.unresponsive = unresponsive;
-        byte[] request = REQUEST.encode(new ChunkRequest.Put(id, table.ownersVersion()));
+        byte[] request = REQUEST.encode(
+                parts.size() == 1
+                        ? new ChunkRequest.Put(id(), table.ownersVersion())
+                        : new ChunkRequest.PutSeveral(parts, table.ownersVersion()));
         for (NodeInfo node : owners) {
             replicas.add(new ReplicaUpload(node, request, body, network, threads, idleMillis));
         }
@@ -50,11 +54,15 @@ public final class ChunkUpload {
 
     /** The slot that the chunk is sent to. If that fails, {@link ChunkClient#finish} uses another one. */
     public int slot() {
-        return id.slot();
+        return id().slot();
     }
 
     ChunkId id() {
-        return id;
+        return parts.get(0).id();
+    }
+
+    List<ChunkRequest.Part> parts() {
+        return parts;
     }
 
     List<NodeInfo> owners() {
@@ -101,6 +109,6 @@ public final class ChunkUpload {
     }
 
     ChunkRef reference() {
-        return new ChunkRef(id, body.length(), body.crc());
+        return new ChunkRef(id(), body.length(), body.crc());
     }
 }

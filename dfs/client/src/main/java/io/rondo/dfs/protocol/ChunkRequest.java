@@ -1,10 +1,17 @@
 package io.rondo.dfs.protocol;
 
+import io.rondo.base.error.RondoException;
 import io.rondo.dfs.model.ChunkId;
+import java.util.List;
 
 /** Requests to storage nodes over bulk transfer. */
 public sealed interface ChunkRequest
-        permits ChunkRequest.Put, ChunkRequest.Get, ChunkRequest.Locate, ChunkRequest.Verify, ChunkRequest.WithToken {
+        permits ChunkRequest.Put,
+                ChunkRequest.Get,
+                ChunkRequest.Locate,
+                ChunkRequest.Verify,
+                ChunkRequest.WithToken,
+                ChunkRequest.PutSeveral {
     ChunkId id();
 
     /**
@@ -12,6 +19,29 @@ public sealed interface ChunkRequest
      * slot table: a node that knows a later one refuses, as the writer may not know a new owner.
      */
     record Put(ChunkId id, long ownersVersion) implements ChunkRequest {}
+
+    /**
+     * Like {@link Put}, for small chunks of one slot, whose bytes follow one after the other. The answer describes all the
+     * bytes. Tokens do not allow this, since each is for one writer id.
+     */
+    record PutSeveral(List<Part> parts, long ownersVersion) implements ChunkRequest {
+        public PutSeveral {
+            List<Part> all = parts;
+            if (all.isEmpty()
+                    || all.stream()
+                            .anyMatch(part -> part.length() < 1
+                                    || part.id().slot() != all.get(0).id().slot())) {
+                throw RondoException.user("bad-request", "The chunks of one write need bytes, and the same slot.");
+            }
+        }
+
+        @Override
+        public ChunkId id() {
+            return parts.get(0).id();
+        }
+    }
+
+    record Part(ChunkId id, int length) {}
 
     /** Reads a range of a chunk, which is verified. */
     record Get(ChunkId id, long offset, long length) implements ChunkRequest {}

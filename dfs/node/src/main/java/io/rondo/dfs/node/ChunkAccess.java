@@ -58,8 +58,9 @@ final class ChunkAccess implements BulkHandler {
         }
         ChunkRequest request = REQUEST.decode(encoded);
         String writerId = request.id().writerId();
-        boolean hasToken =
-                request instanceof ChunkRequest.WithToken with && verify(with.token(), caller, writerId, write);
+        boolean hasToken = request instanceof ChunkRequest.WithToken with
+                && !(with.request() instanceof ChunkRequest.PutSeveral)
+                && verify(with.token(), caller, writerId, write);
         if (!hasToken && !needsNoToken(caller, writerId, write)) {
             RondoException refusal = RondoException.retryable(
                     ErrorCode.BAD_CHUNK_TOKEN,

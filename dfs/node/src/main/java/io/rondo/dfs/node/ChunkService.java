@@ -78,7 +78,12 @@ final class ChunkService implements BulkHandler {
 
     @Override
     public BulkSink write(byte[] request, Caller caller) throws IOException {
-        if (REQUEST.decode(request) instanceof ChunkRequest.Put put) {
+        ChunkRequest decoded = REQUEST.decode(request);
+        if (decoded instanceof ChunkRequest.PutSeveral put) {
+            admission.check(put.id(), put.ownersVersion());
+            return store.put(put, id -> () -> admission.check(id, put.ownersVersion()));
+        }
+        if (decoded instanceof ChunkRequest.Put put) {
             admission.check(put.id(), put.ownersVersion());
             return store.put(put.id(), () -> admission.check(put.id(), put.ownersVersion()));
         }

@@ -41,8 +41,8 @@ class ChunkAccessTest {
         }
     }
 
-    private final ChunkAccess access = new ChunkAccess(
-            new AnyChunk(), id -> false, AccessControl.NONE, new ChunkTokenKeys(new ManualClock()), List::of);
+    private final ChunkTokenKeys keys = new ChunkTokenKeys(new ManualClock());
+    private final ChunkAccess access = new ChunkAccess(new AnyChunk(), id -> false, AccessControl.NONE, keys, List::of);
 
     private static List<byte[]> reads(String writerId) {
         ChunkId id = new ChunkId(writerId, 0, 1, 1);
@@ -58,6 +58,20 @@ class ChunkAccessTest {
             assertEquals(CONTENT, access.read(read, TASK));
         }
         byte[] put = REQUEST.encode(new ChunkRequest.Put(new ChunkId("tj1-12", 0, 1, 1), 1));
+        assertEquals(
+                "bad-chunk-token",
+                assertThrows(RondoException.class, () -> access.write(put, TASK))
+                        .code());
+    }
+
+    @Test
+    void theTokenOfOneFileDoesNotAllowAWriteOfSeveral() {
+        ChunkRequest several = new ChunkRequest.PutSeveral(
+                List.of(
+                        new ChunkRequest.Part(new ChunkId("i1", 0, 1, 1), 1),
+                        new ChunkRequest.Part(new ChunkId("i2", 0, 2, 1), 1)),
+                1);
+        byte[] put = REQUEST.encode(new ChunkRequest.WithToken(keys.sign(TASK.principal(), "i1", true), several));
         assertEquals(
                 "bad-chunk-token",
                 assertThrows(RondoException.class, () -> access.write(put, TASK))

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -140,6 +141,19 @@ public final class ChunkStore {
     public BulkSink put(ChunkId id, Admission admission) throws IOException {
         ChunkPaths.of(id);
         Volume volume = volumeFor(id);
+        volume.makeDirectoryOf(id);
+        return incoming(volume, id, admission);
+    }
+
+    /** Stores new chunks of one slot in one volume, so that they share the force of their directory. */
+    public BulkSink put(ChunkRequest.PutSeveral put, Function<ChunkId, Admission> admissions) throws IOException {
+        ChunkPaths.of(put.id());
+        Volume volume = volumeFor(put.id());
+        volume.makeDirectoryOf(put.id());
+        return new IncomingChunks(volume, put.parts(), id -> incoming(volume, id, admissions.apply(id)));
+    }
+
+    private IncomingChunk incoming(Volume volume, ChunkId id, Admission admission) throws IOException {
         return new IncomingChunk(
                 volume,
                 id,

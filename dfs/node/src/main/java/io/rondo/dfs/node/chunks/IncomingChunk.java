@@ -42,7 +42,6 @@ final class IncomingChunk implements BulkSink {
         this.admission = admission;
         this.lock = lock;
         this.stored = stored;
-        volume.makeDirectoryOf(id);
         temporary = volume.incoming().resolve(ChunkPaths.of(id) + "." + UUID.randomUUID());
         FileChannel[] made = new FileChannel[1];
         volume.writing(
@@ -72,6 +71,15 @@ final class IncomingChunk implements BulkSink {
 
     @Override
     public byte[] finish() throws IOException {
+        force();
+        name();
+        volume.forceDirectoryOf(id);
+        FaultPoint.CHUNK_STORED.reached();
+        return STORED.encode(new ChunkRequest.Stored(sums.length(), sums.whole()));
+    }
+
+    /** Completes the temporary file, and closes it. */
+    void force() throws IOException {
         sums.end();
         write(sums.tail(id));
         FaultPoint.CHUNK_WRITTEN.reached();
@@ -80,6 +88,10 @@ final class IncomingChunk implements BulkSink {
         }
         channel.close();
         FaultPoint.CHUNK_FORCED.reached();
+    }
+
+    /** Makes the chunk visible. It is durable once its directory is forced. */
+    void name() throws IOException {
         Path target = volume.file(id);
         synchronized (lock) {
             admission.check();
@@ -98,9 +110,6 @@ final class IncomingChunk implements BulkSink {
             stored.run();
         }
         FaultPoint.CHUNK_NAMED.reached();
-        volume.forceDirectoryOf(id);
-        FaultPoint.CHUNK_STORED.reached();
-        return STORED.encode(new ChunkRequest.Stored(sums.length(), sums.whole()));
     }
 
     private boolean hasSameContent(Path target) throws IOException {

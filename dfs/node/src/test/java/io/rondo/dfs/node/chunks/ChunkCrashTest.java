@@ -11,6 +11,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.transfer.BulkSink;
 import io.rondo.dfs.chunk.ChunkFile;
 import io.rondo.dfs.model.ChunkId;
+import io.rondo.dfs.protocol.ChunkRequest;
 import io.rondo.testing.disk.CrashSimulation;
 import io.rondo.testing.disk.DiskFaults;
 import io.rondo.testing.disk.FaultyDisk;
@@ -128,6 +129,24 @@ class ChunkCrashTest {
             put(store, ELSEWHERE, 0);
         });
         report("puts");
+    }
+
+    @Test
+    void severalChunksAreStoredByOneWrite() throws IOException {
+        ChunkId second = new ChunkId("i2", 0, 14, ONE.slot());
+        ChunkRequest.PutSeveral both = new ChunkRequest.PutSeveral(
+                List.of(new ChunkRequest.Part(ONE, SMALL), new ChunkRequest.Part(second, SMALL)), 1);
+        simulation.through(disk -> {
+            BulkSink sink = open(disk).put(both, id -> () -> {});
+            sink.accept(ByteBuffer.allocate(2 * SMALL)
+                    .put(content(ONE, SMALL))
+                    .put(content(second, SMALL))
+                    .flip());
+            sink.finish();
+            acknowledged.addAll(List.of(ONE, second));
+            simulation.promise();
+        });
+        report("puts of several");
     }
 
     @Test
