@@ -44,6 +44,12 @@ public interface FileStore extends AutoCloseable {
         throw new UnsupportedOperationException(getClass().getName() + " serves one client.");
     }
 
+    /** Operations on many paths at once. */
+    @Internal
+    default Batches batches() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no batches.");
+    }
+
     Optional<PathStatus> status(String path);
 
     /** The children of a directory, sorted by name; for a file, the file itself. */

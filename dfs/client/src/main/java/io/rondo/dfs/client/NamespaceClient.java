@@ -11,6 +11,7 @@ import io.rondo.base.rpc.LeaderLog;
 import io.rondo.base.rpc.RpcClient;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.time.Backoff;
+import io.rondo.base.wire.Wire;
 import io.rondo.dfs.protocol.ChangingRequests;
 import io.rondo.dfs.protocol.NamespaceProtocol;
 import io.rondo.dfs.protocol.NamespaceReply;
@@ -18,6 +19,7 @@ import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.dfs.protocol.UserIdentity;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -33,6 +36,7 @@ import java.util.stream.Stream;
 /** Calls the namespace leader. Finds it, and retries for the given timeout while there is none. */
 public final class NamespaceClient {
     private static final LeaderLog LOG = new LeaderLog("The store's namespace leader");
+    private static final Wire<NamespaceReply> REPLY = Wire.of(NamespaceReply.class);
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
     private static final Backoff PAUSES = Backoff.doubling(Duration.ofMillis(20), Duration.ofMillis(500));
 
@@ -94,14 +98,105 @@ public final class NamespaceClient {
      * try.
      */
     public NamespaceReply call(NamespaceRequest request, Duration answerTimeout) {
-        NamespaceRequest own = new NamespaceRequest.AsUser(user, request);
-        if (!ChangingRequests.contains(request)) {
-            return callLeader(node -> node.await(NamespaceProtocol.CALL, own, answerTimeout));
+        try (ClientSessions.Change change = ChangingRequests.contains(request) ? sessions.begin() : null) {
+            return callLeader(new NamespaceRequest.AsUser(user, request), change, answerTimeout);
         }
-        try (ClientSessions.Change change = sessions.begin()) {
-            return callLeader(
-                    node -> change.await(stamp -> node.await(NamespaceProtocol.CALL, own, answerTimeout, stamp)));
+    }
+
+    /**
+     * Makes up to {@link NamespaceProtocol#MAX_CALLS} requests that do not depend on each other, usually in one call. Each
+     * takes effect at most once. Returns their replies, of which that of a refused request is empty. Throws like {@link
+     * #call(NamespaceRequest)} after a RETRYABLE failure.
+     */
+    List<Optional<NamespaceReply>> callAll(List<? extends NamespaceRequest> requests) {
+        return callAll(requests, open -> {
+            while (!open.isEmpty()) {
+                tryTogether(open);
+                if (!open.isEmpty()) {
+                    open.remove(0).callAlone(); // finds the leader, and gets the session its ticket
+                }
+            }
+        });
+    }
+
+    /** Like {@link #callAll(List)}, with one try. The reply of a request that has not succeeded in it is empty. */
+    List<Optional<NamespaceReply>> tryAll(List<? extends NamespaceRequest> requests) {
+        return callAll(requests, this::tryTogether);
+    }
+
+    private List<Optional<NamespaceReply>> callAll(
+            List<? extends NamespaceRequest> requests, Consumer<List<OneOfSeveral>> calling) {
+        List<OneOfSeveral> all = requests.stream().map(OneOfSeveral::new).toList();
+        try {
+            calling.accept(new ArrayList<>(all));
+            return all.stream().map(one -> Optional.ofNullable(one.reply)).toList();
+        } finally {
+            all.stream().filter(one -> one.change != null).forEach(one -> one.change.close());
         }
+    }
+
+    /** Removes the requests that get a reply or a refusal. */
+    private void tryTogether(List<OneOfSeveral> open) {
+        Optional<Address> leading = leader.address();
+        if (leading.isEmpty() || open.isEmpty()) {
+            return;
+        }
+        NamespaceProtocol.Calls calls = new NamespaceProtocol.Calls(
+                open.stream().map(OneOfSeveral::asCall).toList());
+        Iterator<NamespaceProtocol.Answer> answers;
+        try {
+            answers = network.client(leading.get())
+                    .await(NamespaceProtocol.CALL_SEVERAL, calls, CALL_TIMEOUT)
+                    .answers()
+                    .iterator();
+        } catch (RondoException e) {
+            LOG.failed(leading.get(), e);
+            return;
+        }
+        List<OneOfSeveral> sent = List.copyOf(open);
+        open.clear();
+        for (OneOfSeveral one : sent) {
+            NamespaceProtocol.Answer answer = answers.next();
+            if (answer.reply() != null) {
+                one.reply = tokens.take(REPLY.decode(answer.reply()));
+            } else if (!answer.refused()) {
+                open.add(one);
+            }
+        }
+    }
+
+    private final class OneOfSeveral {
+        private final NamespaceRequest own;
+        /** Null if the request changes nothing. */
+        private final ClientSessions.Change change;
+        /** Null unless it has succeeded. */
+        private NamespaceReply reply;
+
+        OneOfSeveral(NamespaceRequest request) {
+            this.own = new NamespaceRequest.AsUser(user, request);
+            this.change = ChangingRequests.contains(request) ? sessions.begin() : null;
+        }
+
+        NamespaceProtocol.Call asCall() {
+            return new NamespaceProtocol.Call(own, change == null ? null : NamespaceProtocol.Stamp.of(change.stamp()));
+        }
+
+        void callAlone() {
+            try {
+                reply = callLeader(own, change, CALL_TIMEOUT);
+            } catch (RondoException e) {
+                if (e.kind() == ErrorKind.RETRYABLE) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** @param change null if the request changes nothing */
+    private NamespaceReply callLeader(NamespaceRequest own, ClientSessions.Change change, Duration answerTimeout) {
+        return callLeader(node -> change == null
+                ? node.await(NamespaceProtocol.CALL, own, answerTimeout)
+                : change.await(stamp -> node.await(NamespaceProtocol.CALL, own, answerTimeout, stamp)));
     }
 
     private NamespaceReply callLeader(Function<RpcClient, NamespaceReply> call) {

@@ -79,6 +79,11 @@ public final class RondoFileStore implements FileStore {
     }
 
     @Override
+    public Batches batches() {
+        return new Batches(namespace, chunks, settings, user);
+    }
+
+    @Override
     public boolean isAt(String address) {
         return namespace.isOfCluster(Address.parse(address));
     }

@@ -11,6 +11,7 @@ import io.rondo.base.log.ProcessLog;
 import io.rondo.base.metrics.Monitored;
 import io.rondo.base.rpc.RequestStamp;
 import io.rondo.base.rpc.RpcClient;
+import io.rondo.base.rpc.RpcHandler;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.rpc.RpcServices;
 import io.rondo.base.security.AccessControl;
@@ -69,17 +70,20 @@ public final class NamespaceServer implements AutoCloseable {
         this.references = new SnapshotReferences(coordination);
     }
 
-    /** Registers the namespace leader's RPC method. */
+    /** Registers the namespace leader's RPC methods. */
     public RpcServices bind(AccessControl control, ChunkTokenKeys keys) {
         NamespaceAccess access = new NamespaceAccess(control, keys);
-        return control.services().on(NamespaceProtocol.CALL, (sent, caller) -> {
+        RpcHandler<NamespaceRequest, NamespaceReply> one = (sent, caller) -> {
             // Otherwise a request for a token could be given the outcome of another, unchecked.
             RequestStamp stamp = ChangingRequests.contains(sent) ? caller.stamp() : null;
             if (host != null) {
                 host.requireTicket(stamp);
             }
             return access.serve(sent, caller, request -> call(request, stamp, caller.gone()));
-        });
+        };
+        return control.services()
+                .on(NamespaceProtocol.CALL, one)
+                .on(NamespaceProtocol.CALL_SEVERAL, new SeveralCalls(one));
     }
 
     /** @param gone whether the caller has stopped waiting */

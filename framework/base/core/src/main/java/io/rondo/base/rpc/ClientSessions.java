@@ -109,7 +109,8 @@ public final class ClientSessions {
                             : CompletableFuture.failedFuture(failure));
         }
 
-        private RequestStamp stamp() {
+        /** For a try that travels with other requests. Only {@link #await} and {@link #send} get a session its ticket. */
+        public RequestStamp stamp() {
             synchronized (ClientSessions.this) {
                 long lowest = session.awaited.isEmpty() ? number : Math.min(number, session.awaited.first());
                 return new RequestStamp(session.id, session.ticket, number, lowest);
