@@ -47,10 +47,11 @@ final class ChunkedInput implements StoreInput {
             boolean sequential = filled > 0 && position == windowStart + filled;
             windowSize = sequential ? Math.min(MAX_WINDOW, 2 * windowSize) : MIN_WINDOW;
             filled = 0; // a failed read leaves other bytes in the window
-            if (window.length < windowSize) {
-                window = new byte[windowSize];
+            int wanted = (int) Math.min(windowSize, length() - position);
+            if (window.length < wanted) {
+                window = new byte[wanted];
             }
-            int read = file.read(position, window, 0, windowSize);
+            int read = file.read(position, window, 0, wanted);
             windowStart = position;
             filled = read;
         }

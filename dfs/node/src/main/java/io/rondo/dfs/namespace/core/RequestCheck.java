@@ -39,10 +39,14 @@ final class RequestCheck {
 
     private static final Map<String, Integer> TEXTS = Map.of("owner", 255, "group", 255, "cluster", 255);
 
+    /** The components that can be missing. */
     private static final ClassValue<List<Part>> PARTS = new ClassValue<>() {
         @Override
         protected List<Part> computeValue(Class<?> type) {
-            return Arrays.stream(type.getRecordComponents()).map(Part::of).toList();
+            return Arrays.stream(type.getRecordComponents())
+                    .filter(component -> !component.getType().isPrimitive())
+                    .map(Part::of)
+                    .toList();
         }
     };
 
