@@ -38,6 +38,9 @@ final class CompositeCrc {
 
     /** The CRC32C of a file's first bytes, from the checksums of its chunks. Reads at most a part of one chunk. */
     static int of(FileStore store, FileStore.ListedEntry file, long length) throws IOException {
+        if (file.chunks().size() == 1 && length >= file.status().length()) {
+            return file.chunks().get(0).crc();
+        }
         CrcComposer crc = CrcComposer.newCrcComposer(DataChecksum.Type.CRC32C, BYTES_PER_CRC);
         long left = Math.min(length, file.status().length());
         for (ChunkRef chunk : file.chunks()) {

@@ -319,7 +319,7 @@ public class RondoFileSystem extends ManagedFileSystem {
     }
 
     /** The mode of a new path after the configured umask. */
-    private int applyUmask(FsPermission requested, FsPermission byDefault) {
+    int applyUmask(FsPermission requested, FsPermission byDefault) {
         return (requested == null ? byDefault : requested)
                 .applyUMask(FsPermission.getUMask(getConf()))
                 .toShort();
@@ -640,7 +640,7 @@ public class RondoFileSystem extends ManagedFileSystem {
         return fixRelativePart(path).toUri().getPath();
     }
 
-    private RondoFileStatus asHadoop(PathStatus status) {
+    RondoFileStatus asHadoop(PathStatus status) {
         return new RondoFileStatus(status, makeQualified(new Path(status.path())));
     }
 

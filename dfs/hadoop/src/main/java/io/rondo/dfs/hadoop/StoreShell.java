@@ -22,7 +22,7 @@ import org.apache.hadoop.fs.shell.Command;
 import org.apache.hadoop.fs.shell.CommandFactory;
 
 /**
- * Hadoop's shell, with these changes: local paths are taken literally, {@code -cp} verifies its copies, {@code -text}
+ * Hadoop's shell, with these changes: local paths are taken literally, copies take many files at once, {@code -cp} verifies its copies, {@code -text}
  * reads what jobs read, {@link SuccessLists} are no rows, refusals name their causes, and wrong use and a missing
  * cluster have the exit codes of the other commands.
  */
@@ -104,6 +104,9 @@ final class StoreShell extends FsShell {
         factory.addObject(new TextCommand(factory.getInstance("-text")), "-text");
         factory.addObject(new SuccessLists.Cat(factory.getInstance("-cat")), "-cat");
         factory.addObject(new SuccessLists.Merge(factory.getInstance("-getmerge")), "-getmerge");
+        for (String name : CopyCommand.NAMES) {
+            factory.addObject(new CopyCommand(factory.getInstance(name)), name);
+        }
         for (EntryCommand command : replacements) {
             command.setConf(getConf());
             factory.addObject(command, "-" + command.getName());
@@ -233,7 +236,7 @@ final class StoreShell extends FsShell {
         }
     }
 
-    private static int exitCode(Throwable failure) {
+    static int exitCode(Throwable failure) {
         for (Throwable at = failure; at != null; at = at.getCause()) {
             if (at instanceof RondoException e) {
                 if (e.is(ErrorCode.NO_CLUSTER) || e.is(ErrorCode.UNREACHABLE) || e.is(ErrorCode.STORE_UNREACHABLE)) {
