@@ -1,6 +1,5 @@
 package io.rondo.cli;
 
-import io.rondo.minicluster.warm.WarmClient;
 import io.rondo.api.Program;
 import io.rondo.api.SaveMode;
 import io.rondo.base.config.SettingKey;
@@ -41,6 +40,7 @@ import io.rondo.engine.recorded.reject.FailOn;
 import io.rondo.jobmaster.client.FailureText;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.minicluster.EmbeddedEngine;
+import io.rondo.minicluster.warm.WarmClient;
 import java.io.Closeable;
 import java.net.URLClassLoader;
 import java.nio.file.Path;

@@ -34,10 +34,12 @@ public final class CommandProbe implements Program {
         switch (what) {
             case "tell" -> tell();
             case "pid" ->
-                System.out.println("pid " + ProcessHandle.current().pid() + " " + System.getProperty("sun.java.command"));
+                System.out.println(
+                        "pid " + ProcessHandle.current().pid() + " " + System.getProperty("sun.java.command"));
             case "count" ->
-                System.out.println("threads " + ManagementFactory.getThreadMXBean().getThreadCount() + "\nfiles "
-                        + new File("/proc/self/fd").list().length);
+                System.out.println(
+                        "threads " + ManagementFactory.getThreadMXBean().getThreadCount() + "\nfiles "
+                                + new File("/proc/self/fd").list().length);
             case "exit" -> System.exit(7);
             case "halt" -> Runtime.getRuntime().halt(9);
             case "hook" -> Runtime.getRuntime().addShutdownHook(new Thread(() -> System.out.println("the hook runs")));
@@ -66,6 +68,9 @@ public final class CommandProbe implements Program {
                 System.getenv("COLOUR"),
                 System.getProperty("probe"),
                 ZoneId.systemDefault().getId()));
-        new ProcessBuilder("sh", "-c", "echo child $(pwd -P) $COLOUR $OLDPWD $(ulimit -f)").inheritIO().start().waitFor();
+        new ProcessBuilder("sh", "-c", "echo child $(pwd -P) $COLOUR $OLDPWD $(ulimit -f)")
+                .inheritIO()
+                .start()
+                .waitFor();
     }
 }

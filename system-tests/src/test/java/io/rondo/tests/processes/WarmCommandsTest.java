@@ -82,11 +82,16 @@ class WarmCommandsTest {
         List<ProcessHandle> clients = warmClients(cluster);
         cluster.destroy();
         cluster.waitFor();
-        Conditions.until("the warm clients end with their minicluster", () -> clients.stream().noneMatch(WarmCommandsTest::runs));
+        Conditions.until(
+                "the warm clients end with their minicluster",
+                () -> clients.stream().noneMatch(WarmCommandsTest::runs));
     }
 
     private static List<ProcessHandle> warmClients(Process minicluster) {
-        return minicluster.children().filter(child -> wordsOf(child).contains("WarmClient")).toList();
+        return minicluster
+                .children()
+                .filter(child -> wordsOf(child).contains("WarmClient"))
+                .toList();
     }
 
     /** Empty once it has ended, also if nobody has waited for it. */
@@ -135,7 +140,10 @@ class WarmCommandsTest {
                                 "relative paths",
                                 "$fs -put -f in.txt /in; cd below; $fs -get /in copy; cat copy; $probe tell",
                                 "work/below/made"),
-                        new Row("a variable and the zone", "COLOUR=red TZ=Asia/Kolkata $probe tell", "red null Asia/Kolkata"),
+                        new Row(
+                                "a variable and the zone",
+                                "COLOUR=red TZ=Asia/Kolkata $probe tell",
+                                "red null Asia/Kolkata"),
                         new Row("the umask", "umask 027; $probe tell", "rw-r-----"),
                         new Row("a limit", "ulimit -f 4096; $probe tell", " 8192"),
                         new Row(
@@ -143,7 +151,10 @@ class WarmCommandsTest {
                                 "echo piped | $fs -put -f - /p; { read -r _; $fs -appendToFile - /p; cat; } <in.txt; $fs -cat /p",
                                 "piped\nb\ncode 0"),
                         new Row("input that is left", "{ $fs -test -d /; cat; } <in.txt", "a b\nb\ncode 0"),
-                        new Row("another descriptor", "$fs -appendToFile <(echo more) /more; $fs -rm -skipTrash /more", "/more"),
+                        new Row(
+                                "another descriptor",
+                                "$fs -appendToFile <(echo more) /more; $fs -rm -skipTrash /more",
+                                "/more"),
                         new Row(
                                 "a closed pipe",
                                 "seq 500000 >long; $fs -put -f long /long; $fs -cat /long | head -1; exit ${PIPESTATUS[0]}",
@@ -152,12 +163,18 @@ class WarmCommandsTest {
                         new Row("an error", "$jobs show j9-9", "code 2"),
                         new Row("System.exit", "$probe exit", "called System.exit"),
                         new Row("Runtime.halt", "$probe halt", "code 9"),
-                        new Row("what an exit does", "$probe hook | grep hook; $probe doom >/dev/null; ls", "the hook runs\nbelow\nwaits"),
+                        new Row(
+                                "what an exit does",
+                                "$probe hook | grep hook; $probe doom >/dev/null; ls",
+                                "the hook runs\nbelow\nwaits"),
                         new Row(
                                 "what a command leaves",
                                 "for what in property tell zone tell security ask; do $probe $what; done",
                                 "security null"),
-                        new Row("Ctrl-C", "set -m; $probe wait & read -r <waits; kill -INT -$!; set +m; wait $!", "code 130"),
+                        new Row(
+                                "Ctrl-C",
+                                "set -m; $probe wait & read -r <waits; kill -INT -$!; set +m; wait $!",
+                                "code 130"),
                         new Row(
                                 "two at once, and kill -9",
                                 "$probe wait & read -r <waits; $probe tell; disown; kill -9 $!; tail --pid $(cat pid) -f -s 0.1 /dev/null",
@@ -199,7 +216,8 @@ class WarmCommandsTest {
             String said = run(
                     true,
                     "other-home",
-                    "$probe wait & read -r <waits; kill -9 " + dying.pid() + "; kill $!; wait $!; echo ended $?; $jobs list");
+                    "$probe wait & read -r <waits; kill -9 " + dying.pid()
+                            + "; kill $!; wait $!; echo ended $?; $jobs list");
             assertTrue(said.contains("The run was interrupted."), said);
             assertTrue(said.contains("ended 130"), said);
             assertNotEquals("code 0", said.lines().toList().getLast());

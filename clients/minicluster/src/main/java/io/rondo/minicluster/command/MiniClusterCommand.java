@@ -1,6 +1,5 @@
 package io.rondo.minicluster.command;
 
-import io.rondo.minicluster.warm.WarmClients;
 import io.rondo.authority.Authority;
 import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
@@ -18,6 +17,7 @@ import io.rondo.minicluster.Machines;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
 import io.rondo.minicluster.ThreadCluster;
+import io.rondo.minicluster.warm.WarmClients;
 import io.rondo.web.WebService;
 import java.io.IOException;
 import java.nio.file.Files;

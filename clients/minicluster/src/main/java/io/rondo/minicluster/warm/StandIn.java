@@ -98,7 +98,8 @@ final class StandIn {
     }
 
     private static PrintStream printing(FileDescriptor descriptor) {
-        return new PrintStream(new BufferedOutputStream(new FileOutputStream(descriptor)), true, StandardCharsets.UTF_8);
+        return new PrintStream(
+                new BufferedOutputStream(new FileOutputStream(descriptor)), true, StandardCharsets.UTF_8);
     }
 
     /** Takes off what a command has put around them. */
@@ -128,7 +129,8 @@ final class StandIn {
                         .invoke();
         Map<String, String> before = Map.copyOf(System.getenv());
         known.clear();
-        known.putAll((Map<?, ?>) jdk.findGetter(wanted.getClass(), "m", Map.class).invoke(wanted));
+        known.putAll(
+                (Map<?, ?>) jdk.findGetter(wanted.getClass(), "m", Map.class).invoke(wanted));
         for (String name : before.keySet()) { // child processes get the C library's
             if (!variables.containsKey(name)) {
                 libc.call("unsetenv", name);
@@ -174,7 +176,8 @@ final class StandIn {
 
     private static boolean isStanding(Class<?> hook) {
         ClassLoader loader = hook.getClassLoader();
-        return STANDING_HOOKS.contains(hook.getName()) && (loader == null || loader == ClassLoader.getSystemClassLoader());
+        return STANDING_HOOKS.contains(hook.getName())
+                && (loader == null || loader == ClassLoader.getSystemClassLoader());
     }
 
     /** Lets go of a script's descriptors and directory, so that its readers find the end, and its disk can be unmounted. */

@@ -67,7 +67,8 @@ final class Surroundings {
     /** A desktop gives each terminal a control group of its own, so only their limits count. */
     private static List<String> limitsOf(Path group) {
         return Stream.iterate(group, around -> around.startsWith(CONTROL_GROUPS), Path::getParent)
-                .flatMap(around -> Stream.of("memory.max", "memory.high", "cpu.max").map(around::resolve))
+                .flatMap(around ->
+                        Stream.of("memory.max", "memory.high", "cpu.max").map(around::resolve))
                 .flatMap(file -> lines(file).stream()
                         .filter(limit -> !limit.startsWith("max"))
                         .map(limit -> file + limit))
@@ -88,7 +89,8 @@ final class Surroundings {
         Map<String, String> variables = new TreeMap<>(command.variables());
         variables.keySet().removeAll(WaitingCommand.OF_SHELL);
         List<Object> all = new ArrayList<>(List.of(command.jvm(), variables));
-        List<Path> files = new ArrayList<>(List.of(modulesOf(Path.of(command.jvm().get(0))), Path.of("/etc/localtime")));
+        List<Path> files =
+                new ArrayList<>(List.of(modulesOf(Path.of(command.jvm().get(0))), Path.of("/etc/localtime")));
         for (String jar : command.jvm().get(command.jvm().size() - 1).split(File.pathSeparator, -1)) {
             files.add(Path.of(jar));
         }

@@ -73,7 +73,8 @@ record WaitingCommand(
     static OutputStream openAnswers(String request) throws IOException {
         List<Path> open = descriptorsIn(request);
         Path process = open.get(0).getParent().getParent();
-        if (!Files.readString(process.resolve("cmdline"), StandardCharsets.ISO_8859_1).contains(SCRIPT)) {
+        if (!Files.readString(process.resolve("cmdline"), StandardCharsets.ISO_8859_1)
+                .contains(SCRIPT)) {
             throw new IOException(process + " waits no more");
         }
         return new FileOutputStream(open.get(0).toFile(), true);
@@ -84,7 +85,10 @@ record WaitingCommand(
             throw new IOException("no request: " + request);
         }
         List<String> numbers = List.of(request.split(" ", -1));
-        return numbers.stream().skip(1).map(number -> Path.of("/proc", numbers.get(0), "fd", number)).toList();
+        return numbers.stream()
+                .skip(1)
+                .map(number -> Path.of("/proc", numbers.get(0), "fd", number))
+                .toList();
     }
 
     static void say(String line, OutputStream out) throws IOException {

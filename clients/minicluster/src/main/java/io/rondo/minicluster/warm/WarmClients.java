@@ -110,7 +110,8 @@ public final class WarmClients implements AutoCloseable {
 
     private Client idleClientFor(WaitingCommand command) throws IOException {
         List<Object> start = Surroundings.ofStart(command);
-        List<Client> idle = clients.stream().filter(client -> client.answers == null).toList();
+        List<Client> idle =
+                clients.stream().filter(client -> client.answers == null).toList();
         Optional<Client> fitting =
                 idle.stream().filter(client -> client.start.equals(start)).reduce((older, newer) -> newer);
         if (fitting.isEmpty() && clients.size() == MAX_CLIENTS) {

@@ -1,10 +1,5 @@
 package io.rondo.minicluster.connectors;
 
-import io.rondo.formats.Parquet;
-import io.rondo.formats.Json;
-import java.util.Objects;
-import java.time.LocalDateTime;
-import java.math.BigDecimal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,15 +10,20 @@ import io.rondo.api.Program;
 import io.rondo.api.Range;
 import io.rondo.api.SaveMode;
 import io.rondo.formats.Csv;
+import io.rondo.formats.Json;
+import io.rondo.formats.Parquet;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.junit.MiniClusterTest;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -81,12 +81,15 @@ class SingleFilesTest {
     static final class Pieces implements Program {
         @Override
         public void define(Plan plan, Args args) {
-            var ids = plan.read(Range.of(150_000, 5)).mapWithKey((id, nothing) -> id).filter(id -> id < 90_000);
+            var ids = plan.read(Range.of(150_000, 5))
+                    .mapWithKey((id, nothing) -> id)
+                    .filter(id -> id < 90_000);
             var orders = ids.map(id -> Order.of(id));
             orders.write(Parquet.rows(args.get(0) + "/a.parquet").asFile());
             orders.write(Json.rows(args.get(0) + "/a.json").asFile());
             orders.write(Csv.rows(args.get(0) + "/a.csv.gz").compressed("gzip").asFile());
-            ids.map(id -> new Basket(id, List.of("item " + id))).write(Parquet.rows(args.get(0) + "/nested.parquet").asFile());
+            ids.map(id -> new Basket(id, List.of("item " + id)))
+                    .write(Parquet.rows(args.get(0) + "/nested.parquet").asFile());
         }
     }
 
@@ -103,8 +106,12 @@ class SingleFilesTest {
                 plan.read(inputs.get(i))
                         .map(order -> new Sale(
                                 order.amount().compareTo(Order.of(order.id()).amount()) == 0
-                                                && Objects.equals(order.title(), Order.of(order.id()).title())
-                                                && order.placed().equals(Order.of(order.id()).placed())
+                                                && Objects.equals(
+                                                        order.title(),
+                                                        Order.of(order.id()).title())
+                                                && order.placed()
+                                                        .equals(Order.of(order.id())
+                                                                .placed())
                                         ? order.id()
                                         : -1))
                         .write(Csv.rows(at + "/" + i + ".ids").asFile());

@@ -1,6 +1,5 @@
 package io.rondo.dfs.hadoop;
 
-import java.io.IOException;
 import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
@@ -8,6 +7,7 @@ import io.rondo.base.disk.NativeLibraries;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.Terminal;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

@@ -1,14 +1,14 @@
 package io.rondo.plan.compress;
 
-import java.util.function.Supplier;
-import java.io.OutputStream;
-import io.rondo.plan.format.FilePieces;
 import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.OutputFormat;
 import io.rondo.api.io.RecordWriter;
+import io.rondo.plan.format.FilePieces;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Compresses the files of another format.
@@ -56,7 +56,8 @@ public record CompressedOutput<K, V>(OutputFormat<K, V> format, String compressi
         if (found.isEmpty()) {
             return writer.open(file);
         }
-        OutputFile compressed = found.get() instanceof Gzip gzip ? gzip.compress(file) : new WriteBehind(found.get(), file);
+        OutputFile compressed =
+                found.get() instanceof Gzip gzip ? gzip.compress(file) : new WriteBehind(found.get(), file);
         try {
             return writer.open(compressed);
         } catch (IOException | RuntimeException | Error e) {

@@ -55,7 +55,9 @@ final class GzipOutput implements OutputFile {
     private void compress(boolean ends) throws IOException {
         ByteOutput[] pieces = new ByteOutput[Math.max(0, plain.position - start - 1) / PIECE_BYTES + 1];
         IdleCores.current()
-                .forEach(pieces.length, i -> pieces[i] = deflate(start + i * PIECE_BYTES, ends && i == pieces.length - 1));
+                .forEach(
+                        pieces.length,
+                        i -> pieces[i] = deflate(start + i * PIECE_BYTES, ends && i == pieces.length - 1));
         for (ByteOutput piece : pieces) {
             file.write(piece.bytes, 0, piece.position);
         }
@@ -76,7 +78,10 @@ final class GzipOutput implements OutputFile {
             do {
                 out.ensure(length / 2 + 64);
                 out.position += deflater.deflate(
-                        out.bytes, out.position, out.bytes.length - out.position, last ? Deflater.NO_FLUSH : Deflater.SYNC_FLUSH);
+                        out.bytes,
+                        out.position,
+                        out.bytes.length - out.position,
+                        last ? Deflater.NO_FLUSH : Deflater.SYNC_FLUSH);
             } while (last ? !deflater.finished() : out.position == out.bytes.length);
             return out;
         } finally {
@@ -92,7 +97,12 @@ final class GzipOutput implements OutputFile {
                 closed = true;
                 compress(true);
                 ByteBuffer trailer = ByteBuffer.allocate(2 * Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
-                file.write(trailer.putInt((int) checksum.getValue()).putInt((int) total).array(), 0, trailer.capacity());
+                file.write(
+                        trailer.putInt((int) checksum.getValue())
+                                .putInt((int) total)
+                                .array(),
+                        0,
+                        trailer.capacity());
             }
         }
     }

@@ -316,7 +316,9 @@ final class PlanRecorder implements Plan {
         writes++;
         addOutput(writes == 1 ? "main" : "main-" + writes, true, sink, flow.types(), directory);
         int output = outputs.size() - 1;
-        Flow written = sink instanceof Output<?, ?> files && files.singleFile() && outputs.get(output).pieces().isEmpty()
+        Flow written = sink instanceof Output<?, ?> files
+                        && files.singleFile()
+                        && outputs.get(output).pieces().isEmpty()
                 ? WholeDatasetSteps.inTurn(Step.AS_FILE, flow, Long.MAX_VALUE)
                 : flow;
         if (sink instanceof RefusingSink && rejects.hasOutput() && isKnownToSubmitter(SCREENS_SINKS)) {

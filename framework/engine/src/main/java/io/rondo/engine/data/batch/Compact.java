@@ -1,7 +1,7 @@
 package io.rondo.engine.data.batch;
 
-import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.bytes.Utf8;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -108,10 +108,7 @@ public enum Compact {
 
     public static LocalDateTime getLocalDateTime(Column column, int row) {
         long micros = column.numbers[row];
-        return column.isNull(row)
-                ? null
-                : LocalDateTime.of(
-                        date(micros), LocalTime.ofNanoOfDay(nanoOfDay(micros)));
+        return column.isNull(row) ? null : LocalDateTime.of(date(micros), LocalTime.ofNanoOfDay(nanoOfDay(micros)));
     }
 
     public static long nanoOfDay(long micros) {

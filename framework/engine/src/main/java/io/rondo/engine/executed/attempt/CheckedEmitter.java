@@ -1,6 +1,5 @@
 package io.rondo.engine.executed.attempt;
 
-import io.rondo.engine.executed.io.EncodedRows;
 import io.rondo.api.Emitter;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.batch.BatchWriter;
@@ -9,6 +8,7 @@ import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Pair;
 import io.rondo.engine.data.disk.Interrupts;
 import io.rondo.engine.data.shuffle.EncodedKey;
+import io.rondo.engine.executed.io.EncodedRows;
 import io.rondo.engine.executed.io.RefusedDirectory;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.executed.table.Texts;

@@ -1,6 +1,5 @@
 package io.rondo.engine.executed.attempt;
 
-import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.api.Emitter;
 import io.rondo.base.lifecycle.HeapReserve;
 import io.rondo.base.lifecycle.TaskStreams;
@@ -31,6 +30,7 @@ import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.JoinType;
+import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.plan.format.RecordLimit;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,12 +1,10 @@
 package io.rondo.engine.executed.io;
 
-import io.rondo.engine.planned.physical.OperatorKind;
-import java.io.ByteArrayOutputStream;
-import io.rondo.api.io.OutputFile;
-import io.rondo.api.codec.ByteView;
 import io.rondo.api.Emitter;
 import io.rondo.api.Function1;
+import io.rondo.api.codec.ByteView;
 import io.rondo.api.io.Attempt;
+import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.OutputFormat;
 import io.rondo.api.io.RecordWriter;
 import io.rondo.api.io.Sink;
@@ -21,6 +19,7 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.Participant;
+import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.recorded.graph.ColumnDirectories;
@@ -28,6 +27,7 @@ import io.rondo.engine.recorded.graph.OutputPlan;
 import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.plan.compress.CompressedOutput;
 import io.rondo.plan.format.LineBreak;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -141,7 +141,8 @@ public final class TaskOutputs implements Closeable {
 
     /** Its emitter takes {@link EncodedRows}. */
     private OpenOutput fromPieces(int output, OutputPlan<Object, Object> plan) throws IOException {
-        String name = graph.partName(stage, task, output) + plan.files().orElseThrow().format().suffix();
+        String name = graph.partName(stage, task, output)
+                + plan.files().orElseThrow().format().suffix();
         OutputFile file = held(host.create(output, name));
         ByteArrayOutputStream notes = new ByteArrayOutputStream();
         OutputFile joined = held(plan.pieces().orElseThrow().join(file, notes::toByteArray));

@@ -1,17 +1,17 @@
 package io.rondo.engine.executed.operator;
 
-import io.rondo.engine.data.loop.RowGetter;
-import io.rondo.engine.data.loop.Shape;
-import io.rondo.plan.bytes.ByteOutput;
-import io.rondo.api.codec.ByteView;
 import io.rondo.api.Emitter;
+import io.rondo.api.codec.ByteView;
 import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.RecordWriter;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.loop.RowGetter;
+import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.io.EncodedRows;
 import io.rondo.engine.executed.table.Chunks;
 import io.rondo.engine.recorded.graph.Action;
+import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.format.FilePieces;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -46,7 +46,10 @@ final class PieceOperators {
         };
         BatchOperator writing = piece.writer instanceof BatchWriter
                 ? SinkOperator.writingColumns(
-                        context, context.host().guard(piece.records, piece, context.step().types()), singly)
+                        context,
+                        context.host()
+                                .guard(piece.records, piece, context.step().types()),
+                        singly)
                 : singly;
         return new BatchOperator() {
             @Override
@@ -73,8 +76,11 @@ final class PieceOperators {
         @SuppressWarnings("unchecked") // an output takes the records of its step
         Piece(OperatorContext context) throws IOException {
             out = context.objects();
-            var output = context.plan().outputs().get(context.action(Action.Write.class).output());
-            writer = (RecordWriter<Object, Object>) output.pieces().orElseThrow().open(this, notes);
+            var output = context.plan()
+                    .outputs()
+                    .get(context.action(Action.Write.class).output());
+            writer =
+                    (RecordWriter<Object, Object>) output.pieces().orElseThrow().open(this, notes);
             records = context.host().guard(context.shuffle(), this::write);
         }
 

@@ -1,6 +1,5 @@
 package io.rondo.engine.executed.operator;
 
-import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
 import io.rondo.engine.data.batch.BatchWriter;
@@ -10,6 +9,7 @@ import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.graph.StepTypes;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.rondo.engine.recorded.graph;
 
-import io.rondo.plan.format.FilePieces;
 import io.rondo.api.Function1;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Output;
 import io.rondo.api.io.Destination;
 import io.rondo.api.io.Sink;
+import io.rondo.plan.format.FilePieces;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,5 @@
 package io.rondo.formats.file;
 
-import java.util.function.Supplier;
-import io.rondo.plan.format.FilePieces;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.OutputFile;
@@ -22,6 +20,7 @@ import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.DecompressedSlice;
 import io.rondo.plan.compress.Decompression;
 import io.rondo.plan.compress.UnreadableInput;
+import io.rondo.plan.format.FilePieces;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,6 +29,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Writes values that are records, and drops the keys. Whatever its type says, it takes beans and data classes too. */
@@ -91,7 +91,9 @@ public final class RowOutput implements FilePieces.Format<Object, Record>, Colum
     }
 
     private RecordWriter<Object, Record> writer(OutputFile file, Opening opening) {
-        return declared == null || declared.converts() ? new PartWriter<>(file, opening) : new BatchPartWriter<>(file, opening);
+        return declared == null || declared.converts()
+                ? new PartWriter<>(file, opening)
+                : new BatchPartWriter<>(file, opening);
     }
 
     @Override

@@ -1,10 +1,5 @@
 package io.rondo.formats.file;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.nio.ByteOrder;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
 import io.rondo.formats.row.ScalarType;
@@ -12,10 +7,14 @@ import io.rondo.formats.row.StoredValues;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.bytes.Utf8;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.math.BigDecimal;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.LocalTime;
+import java.util.Arrays;
 
 /** Writes the text of {@link ScalarType#format} as UTF-8, for the common values without making a String. */
 public final class ValueText {
@@ -102,7 +101,11 @@ public final class ValueText {
 
     /** Writes three numbers of two digits with a sign between them, which are eight bytes. */
     private static void writePairs(int first, char sign, int second, int third, ByteOutput out) {
-        long text = PAIRS[first] | (long) sign << 16 | (long) PAIRS[second] << 24 | (long) sign << 40 | (long) PAIRS[third] << 48;
+        long text = PAIRS[first]
+                | (long) sign << 16
+                | (long) PAIRS[second] << 24
+                | (long) sign << 40
+                | (long) PAIRS[third] << 48;
         out.ensure(Long.BYTES);
         LONGS.set(out.bytes, out.position, text);
         out.position += Long.BYTES;

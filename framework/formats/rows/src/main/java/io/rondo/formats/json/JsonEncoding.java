@@ -2,7 +2,6 @@ package io.rondo.formats.json;
 
 import io.rondo.formats.file.RowEncoding;
 import io.rondo.formats.row.RowType;
-import java.io.IOException;
 import java.io.OutputStream;
 
 /** Writes each record as a JSON object on a line. */

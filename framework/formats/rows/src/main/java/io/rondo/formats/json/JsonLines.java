@@ -50,7 +50,8 @@ final class JsonLines implements RowEncoding.RowByRow {
     private static byte[][] startsOfMembers(RowType<?> type) {
         byte[][] all = new byte[type.fields().size()][];
         Arrays.setAll(all, field -> {
-            char[] name = JsonStringEncoder.getInstance().quoteAsString(type.fields().get(field).name());
+            char[] name = JsonStringEncoder.getInstance()
+                    .quoteAsString(type.fields().get(field).name());
             return ((field == 0 ? "\"" : ",\"") + new String(name) + "\":").getBytes(StandardCharsets.UTF_8);
         });
         return all;

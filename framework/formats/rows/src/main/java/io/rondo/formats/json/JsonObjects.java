@@ -1,13 +1,13 @@
 package io.rondo.formats.json;
 
-import io.rondo.engine.data.loop.RowGetter;
-import io.rondo.engine.data.loop.Shape;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.bytecode.GeneratedClass;
+import io.rondo.engine.data.loop.RowGetter;
+import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.engine.recorded.Advice;
 import io.rondo.formats.row.BadValue;

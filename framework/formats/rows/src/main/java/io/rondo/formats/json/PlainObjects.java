@@ -147,6 +147,8 @@ final class PlainObjects implements LineRows.Shortcut {
 
     private PlainObjects nested(RowType<?> record) {
         PlainObjects known = nested.get(record);
-        return known != null ? known : nested.computeIfAbsent(record, key -> new PlainObjects(objects.nested(key), tokens));
+        return known != null
+                ? known
+                : nested.computeIfAbsent(record, key -> new PlainObjects(objects.nested(key), tokens));
     }
 }

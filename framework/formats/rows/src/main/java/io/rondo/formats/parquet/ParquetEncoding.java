@@ -1,9 +1,9 @@
 package io.rondo.formats.parquet;
 
-import io.rondo.formats.parquet.write.FileLayout;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.RowEncoding;
+import io.rondo.formats.parquet.write.FileLayout;
 import io.rondo.formats.parquet.write.RowGroupWriter;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;

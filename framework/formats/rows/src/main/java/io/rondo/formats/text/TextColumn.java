@@ -1,7 +1,7 @@
 package io.rondo.formats.text;
 
-import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.Losses;
 import io.rondo.formats.row.NumberStyle;

@@ -1,14 +1,14 @@
 package io.rondo.formats.file;
 
-import io.rondo.engine.data.batch.Column;
-import io.rondo.engine.data.batch.Compact;
-import java.time.Instant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.Utf8;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;

@@ -1,12 +1,11 @@
 package io.rondo.formats.text;
 
-import io.rondo.engine.data.batch.Compact;
-import java.util.Arrays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.row.RowType;
@@ -19,6 +18,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;

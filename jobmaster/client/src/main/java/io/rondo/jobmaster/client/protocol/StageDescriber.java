@@ -107,7 +107,8 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
                     ? input.paths()
                     : List.of(String.valueOf(input.origin().name()));
         }
-        return action instanceof Action.Write write && (node.operator() == OperatorKind.WRITE || node.operator() == OperatorKind.JOIN_PIECES)
+        return action instanceof Action.Write write
+                        && (node.operator() == OperatorKind.WRITE || node.operator() == OperatorKind.JOIN_PIECES)
                 ? List.of(
                         graph.plan().outputs().get(write.output()).destination().name())
                 : List.of();

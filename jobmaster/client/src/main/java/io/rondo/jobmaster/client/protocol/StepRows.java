@@ -24,8 +24,12 @@ public final class StepRows {
     /** Later steps of a stage are not counted, since the engine's counters are limited in number. */
     private static final int MAX_STEPS = 20;
 
-    private static final Set<OperatorKind> COUNT_THEMSELVES =
-            Set.of(OperatorKind.SCAN, OperatorKind.SCAN_BYTES, OperatorKind.WRITE, OperatorKind.WRITE_COLUMNS, OperatorKind.JOIN_PIECES);
+    private static final Set<OperatorKind> COUNT_THEMSELVES = Set.of(
+            OperatorKind.SCAN,
+            OperatorKind.SCAN_BYTES,
+            OperatorKind.WRITE,
+            OperatorKind.WRITE_COLUMNS,
+            OperatorKind.JOIN_PIECES);
 
     /** By step, in the order of their numbers: the nodes that take all its rows, unless a join's strategy leaves them out. */
     private final Map<Integer, List<Integer>> takers = new LinkedHashMap<>();

@@ -133,7 +133,11 @@ final class BinaryDictionary {
             int row = rows[from + i];
             if (ids[i] >= 0
                     && !ByteScan.equal(
-                            known, starts[ids[i]] + Integer.BYTES, texts.packed.bytes, texts.start(row), texts.length(row))) {
+                            known,
+                            starts[ids[i]] + Integer.BYTES,
+                            texts.packed.bytes,
+                            texts.start(row),
+                            texts.length(row))) {
                 ids[i] = -1;
             }
         }

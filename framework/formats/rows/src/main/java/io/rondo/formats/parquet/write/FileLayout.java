@@ -1,8 +1,9 @@
 package io.rondo.formats.parquet.write;
 
-import java.nio.ByteBuffer;
+import java.io.ByteArrayInputStream;
+import java.io.DataOutputStream;
+import java.io.DataInputStream;
 import io.rondo.formats.row.RowType;
-import io.rondo.base.wire.Wire;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -16,9 +17,6 @@ public final class FileLayout {
     private static final String CREATED_BY = "rondo version 1.0.0";
 
     record Group(int rows, List<WrittenChunk> chunks) {}
-
-    /** The note of a piece of a file. */
-    record Piece(List<Group> groups) {}
 
     private final Schema schema;
     private final int codec;
@@ -38,13 +36,16 @@ public final class FileLayout {
     }
 
     /** Ends a file whose pieces have left these {@linkplain #writeNote notes}. */
-    public static void writeTail(RowType<?> type, String compression, byte[] notes, OutputStream out) throws IOException {
+    public static void writeTail(RowType<?> type, String compression, byte[] notes, OutputStream out)
+            throws IOException {
         var file = new FileLayout(
                 new Schema(type.javaClass().getSimpleName(), FileField.of(type)), PageCompressor.codecOf(compression));
-        for (ByteBuffer rest = ByteBuffer.wrap(notes); rest.hasRemaining(); ) {
-            byte[] note = new byte[rest.getInt()];
-            rest.get(note);
-            Wire.of(Piece.class).decode(note).groups().forEach(file::add);
+        for (var in = new DataInputStream(new ByteArrayInputStream(notes)); in.available() > 0; ) {
+            Group group = new Group(in.readInt(), new ArrayList<>());
+            while (group.chunks.size() < file.schema.leaves.size()) {
+                group.chunks.add(WrittenChunk.read(in));
+            }
+            file.add(group);
         }
         file.writeTail(out);
     }
@@ -70,9 +71,13 @@ public final class FileLayout {
 
     /** In place of the tail, for row groups that are a piece of a file. */
     void writeNote(OutputStream notes) throws IOException {
-        byte[] note = Wire.of(Piece.class).encode(new Piece(groups));
-        notes.write(ByteBuffer.allocate(Integer.BYTES).putInt(note.length).array());
-        notes.write(note);
+        var out = new DataOutputStream(notes);
+        for (Group group : groups) {
+            out.writeInt(group.rows);
+            for (WrittenChunk chunk : group.chunks) {
+                chunk.write(out);
+            }
+        }
     }
 
     void writeTail(OutputStream out) throws IOException {

@@ -1,5 +1,9 @@
 package io.rondo.formats.parquet.write;
 
+import java.util.ArrayList;
+import java.io.IOException;
+import java.io.DataOutputStream;
+import java.io.DataInputStream;
 import static io.rondo.formats.parquet.write.FinishedPages.DATA_PAGE;
 import static io.rondo.formats.parquet.write.FinishedPages.DICTIONARY_PAGE;
 import static io.rondo.formats.parquet.write.FinishedPages.PLAIN;
@@ -29,6 +33,46 @@ record WrittenChunk(
         byte[] columnIndex,
         long storedBytes,
         long plainBytes) {
+
+    /** For the notes of a piece, which last only as long as their job. */
+    void write(DataOutputStream out) throws IOException {
+        out.writeInt(dictionaryBytes);
+        for (List<Integer> numbers : List.of(pageBytes, firstRows)) {
+            out.writeInt(numbers.size());
+            for (int number : numbers) {
+                out.writeInt(number);
+            }
+        }
+        out.writeInt(pagesOfIds);
+        out.writeLong(entries);
+        for (byte[] bytes : List.of(statistics, columnIndex)) {
+            out.writeInt(bytes.length);
+            out.write(bytes);
+        }
+        out.writeLong(storedBytes);
+        out.writeLong(plainBytes);
+    }
+
+    static WrittenChunk read(DataInputStream in) throws IOException {
+        return new WrittenChunk(
+                in.readInt(),
+                readNumbers(in),
+                readNumbers(in),
+                in.readInt(),
+                in.readLong(),
+                in.readNBytes(in.readInt()),
+                in.readNBytes(in.readInt()),
+                in.readLong(),
+                in.readLong());
+    }
+
+    private static List<Integer> readNumbers(DataInputStream in) throws IOException {
+        List<Integer> numbers = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            numbers.add(in.readInt());
+        }
+        return numbers;
+    }
 
     /** The structure OffsetIndex, for a chunk at this position of the file. */
     byte[] offsetIndex(long start) {
