@@ -19,6 +19,9 @@ final class TrainingShell {
             throws GeneralSecurityException, IOException, InterruptedException, ReflectiveOperationException {
         Method execute = Class.forName(args[0]).getMethod("execute", String[].class);
         Path file = Files.writeString(Path.of(args[1], "in"), "some words\n");
+        Path tree = Files.createDirectory(Path.of(args[1], "tree"));
+        Files.copy(file, tree.resolve("one"));
+        Files.copy(file, tree.resolve("other"));
         int exit = 0;
         try (ThreadCluster cluster = ThreadCluster.start(MiniClusterSettings.small())) {
             for (List<String> command : List.of(
@@ -26,6 +29,8 @@ final class TrainingShell {
                     List.of("-ls", "/"),
                     List.of("-cat", "/i*"),
                     List.of("-get", "/in", file + ".copy"),
+                    List.of("-put", tree.toString(), "/"),
+                    List.of("-get", "/tree", tree + ".copy"),
                     List.of("-rm", "/in"))) {
                 Stream<String> words = Stream.concat(Stream.of("--cluster", cluster.addresses()), command.stream());
                 exit |= (int) execute.invoke(null, (Object) words.toArray(String[]::new));

@@ -1,15 +1,15 @@
 package io.rondo.formats.parquet.write;
 
-import java.util.ArrayList;
-import java.io.IOException;
-import java.io.DataOutputStream;
-import java.io.DataInputStream;
 import static io.rondo.formats.parquet.write.FinishedPages.DATA_PAGE;
 import static io.rondo.formats.parquet.write.FinishedPages.DICTIONARY_PAGE;
 import static io.rondo.formats.parquet.write.FinishedPages.PLAIN;
 import static io.rondo.formats.parquet.write.FinishedPages.PLAIN_DICTIONARY;
 import static io.rondo.formats.parquet.write.FinishedPages.RLE;
 
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**

@@ -31,7 +31,7 @@ class BinaryDictionaryTest {
         texts.numbers[1] = Column.span(Integer.MAX_VALUE - 2, Integer.MAX_VALUE);
 
         int[] ids = new int[Column.BATCH_ROWS];
-        dictionary.findShort(texts, Column.ALL_ROWS, 0, ids.length, ids, new long[2 * ids.length]);
+        dictionary.findAll(texts, Column.ALL_ROWS, 0, ids.length, ids, new long[2 * ids.length]);
 
         int found = 0;
         for (int row = 0; row < ids.length; row++) {
