@@ -55,7 +55,7 @@ class JvmFlagsTest {
         for (String pattern : patterns) {
             String[] parts = pattern.replace('.', '/').replace("*", "\\w*").split("::", -1);
             Pattern declaration =
-                    Pattern.compile("\\w[\\[\\]>]* " + parts[1] + "\\(([A-Za-z\\[\\]]+[ <]\\w|\\) (\\{|throws))");
+                    Pattern.compile("\\w[\\[\\]>]* " + parts[1] + "\\(([A-Za-z\\[\\]]+[ <][\\w?]|\\) (\\{|throws))");
             boolean found = false;
             for (Path file : sources) {
                 found |= file.toString().matches(".*/io/rondo/" + parts[0] + "\\.java")

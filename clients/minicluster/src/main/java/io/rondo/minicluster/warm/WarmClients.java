@@ -76,7 +76,7 @@ public final class WarmClients implements AutoCloseable {
 
     private void takeRequests() {
         try (queue) {
-            for (String request; !(request = queue.readLine()).isEmpty(); ) {
+            for (String request = queue.readLine(); !request.isEmpty(); request = queue.readLine()) {
                 try {
                     serve(request);
                 } catch (IOException | RuntimeException e) {

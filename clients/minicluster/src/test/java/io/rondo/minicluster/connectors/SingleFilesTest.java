@@ -126,7 +126,7 @@ class SingleFilesTest {
     void thePiecesOfAllTasksFormOneFile(MiniCluster cluster) throws IOException {
         JobStatus end = cluster.run(Pieces.class, 3, directory.toString());
         assertEquals(JobState.SUCCEEDED, end.state(), () -> String.valueOf(end.failure()));
-        assertEquals(4 * 90_000L, end.counters().get("rondo.reduce-output-records"));
+        assertEquals(4 * 90_000L, end.counters().get("rondo.output-records"));
         run(cluster, ReadPieces.class, directory.toString());
         for (int i = 0; i < 4; i++) {
             assertEquals(table(LongStream.range(0, 90_000)), Files.readString(directory.resolve(i + ".ids")));

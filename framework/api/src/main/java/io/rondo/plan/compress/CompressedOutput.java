@@ -3,7 +3,7 @@ package io.rondo.plan.compress;
 import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.OutputFormat;
 import io.rondo.api.io.RecordWriter;
-import io.rondo.plan.format.FilePieces;
+import io.rondo.plan.pieces.FilePieces;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

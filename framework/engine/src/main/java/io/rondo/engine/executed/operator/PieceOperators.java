@@ -12,7 +12,7 @@ import io.rondo.engine.executed.io.EncodedRows;
 import io.rondo.engine.executed.table.Chunks;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.plan.bytes.ByteOutput;
-import io.rondo.plan.format.FilePieces;
+import io.rondo.plan.pieces.FilePieces;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -5,7 +5,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.Output;
 import io.rondo.api.io.Destination;
 import io.rondo.api.io.Sink;
-import io.rondo.plan.format.FilePieces;
+import io.rondo.plan.pieces.FilePieces;
 import java.util.List;
 import java.util.Optional;
 

@@ -62,7 +62,7 @@ public interface RowEncoding {
         return false;
     }
 
-    /** Begins a {@linkplain io.rondo.plan.format.FilePieces piece} of a file: rows without the file's head and tail. */
+    /** Begins a {@linkplain io.rondo.plan.pieces.FilePieces piece} of a file: rows without the file's head and tail. */
     default Rows openPiece(RowType<?> type, OutputStream out, OutputStream notes) throws IOException {
         return open(type, out);
     }

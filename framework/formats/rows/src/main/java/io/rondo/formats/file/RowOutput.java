@@ -20,7 +20,7 @@ import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.DecompressedSlice;
 import io.rondo.plan.compress.Decompression;
 import io.rondo.plan.compress.UnreadableInput;
-import io.rondo.plan.format.FilePieces;
+import io.rondo.plan.pieces.FilePieces;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -97,7 +97,7 @@ final class BinaryDictionary {
         for (int i = 0; i < count; i++) {
             int start = texts.start(rows[from + i]);
             int length = texts.length(rows[from + i]);
-            if (texts.isNull(rows[from + i])) {
+            if ((start | length) < 0 || start > bytes.length - length) { // a null has any span
                 words[2 * i + 1] = Long.MIN_VALUE; // which no entry has
             } else if (length < KEY_BYTES && start <= bytes.length - KEY_BYTES) {
                 words[2 * i] = ByteScan.word(bytes, start) & MASKS[2 * length];

@@ -1,4 +1,4 @@
-package io.rondo.plan.format;
+package io.rondo.plan.pieces;
 
 import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.OutputFormat;

@@ -1,0 +1,2 @@
+/** Single files that several tasks encode. */
+package io.rondo.plan.pieces;
