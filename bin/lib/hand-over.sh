@@ -37,20 +37,25 @@ if [ "$word" != ready ]; then
   exec "$@"
 fi
 
-signal='' code=''
+signal='' code='' taken=0
 trap 'signal=1; echo >&"$orders"' HUP
 trap 'signal=2; echo >&"$orders"' INT
 trap 'signal=15; echo >&"$orders"' TERM
 echo >&"$orders"
-alive=1
+alive=1 line=''
 until [ "$word" = exit ]; do
-  if read -r -t 0.5 -u "$answers" word number consumed; then
-    code=$number
+  part=''
+  if IFS='' read -r -t 0.5 -u "$answers" part; then
+    read -r word code consumed <<<"$line$part"
+    line=''
+  elif [ -n "$part" ]; then
+    line+=$part # the time has run out within a line
   elif [ -z "$alive" ]; then
     break
   elif [ ! -e "/proc/$client/fd/0" ]; then
     alive='' # its minicluster may yet tell the exit code
   fi
+  taken=${consumed:-$taken}
 done
 
 close_all
@@ -59,7 +64,7 @@ if [ -z "$code" ]; then
   echo 'The warm client that ran this command has ended with its minicluster, so the result is unknown.' >&2
   code=1
 fi
-if [ "${consumed:-0}" -gt 0 ]; then dd bs=1 skip="$consumed" count=0 2>/dev/null; fi
+if [ "$taken" -gt 0 ]; then dd bs=1 skip="$taken" count=0 2>/dev/null; fi
 for copier in "${copiers[@]}"; do
   wait "$copier" || code=$((code == 0 ? 1 : code))
 done

@@ -7,6 +7,7 @@ import io.rondo.command.ExitCode;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.minicluster.warm.WarmClient;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -159,6 +160,7 @@ final class JobShutdownHook implements AutoCloseable {
     private void halt(int exit, String document) {
         synchronized (halting) {
             json.accept(document);
+            WarmClient.haltsWith(exit);
             Runtime.getRuntime().halt(exit);
         }
     }

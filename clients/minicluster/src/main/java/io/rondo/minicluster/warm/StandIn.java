@@ -46,9 +46,13 @@ final class StandIn {
 
     private final Libc libc;
     private final Lookup jdk;
+
+    /** A copy of descriptor 0 if that is a file, since a command may close it; or else negative. */
+    private int inputFile = -1;
+
     private long inputStart;
-    private PrintStream out;
-    private PrintStream err;
+    private PrintStream out = System.out;
+    private PrintStream err = System.err;
 
     StandIn(Libc libc) throws ReflectiveOperationException {
         this.libc = libc;
@@ -71,8 +75,9 @@ final class StandIn {
             setDirectory(directory.toString());
             setVariables(command.variables());
             FileInputStream in = new FileInputStream(descriptor(0));
-            inputStart = Files.isRegularFile(input) ? inputPosition(command.process()) : -1;
-            if (inputStart > 0) {
+            if (Files.isRegularFile(input)) {
+                inputFile = libc.call("dup", 0);
+                inputStart = position(command.process(), 0);
                 in.getChannel().position(inputStart);
             }
             System.setIn(new BufferedInputStream(in));
@@ -108,6 +113,8 @@ final class StandIn {
         System.err.flush();
         System.setOut(out);
         System.setErr(err);
+        out.flush();
+        err.flush();
     }
 
     private void setDirectory(String directory) throws Throwable {
@@ -143,14 +150,15 @@ final class StandIn {
         }
     }
 
-    private static long inputPosition(Path process) throws IOException {
-        return Long.parseLong(
-                Files.readAllLines(process.resolve("fdinfo/0")).get(0).replaceFirst("pos:\\s*", ""));
+    private static long position(Path process, int descriptor) throws IOException {
+        return Long.parseLong(Files.readAllLines(process.resolve("fdinfo/" + descriptor))
+                .get(0)
+                .replaceFirst("pos:\\s*", ""));
     }
 
     /** How far the command has read a file on its standard input. */
     long bytesRead() throws IOException {
-        return inputStart < 0 ? 0 : Math.max(0, inputPosition(SELF) - inputStart);
+        return inputFile < 0 ? 0 : Math.max(0, position(SELF, inputFile) - inputStart);
     }
 
     /** Describes what the JVM would have to do at its exit, or could not do for another command. */
@@ -184,6 +192,11 @@ final class StandIn {
     void letGo() throws IOException {
         for (int number = 0; number <= LAST_DESCRIPTOR; number++) {
             open(Path.of("/dev/null"), READ_AND_WRITE, number);
+        }
+        restoreOutputs(); // bytes that a closed pipe has refused are still in the buffers
+        if (inputFile >= 0) {
+            libc.call("close", inputFile);
+            inputFile = -1;
         }
         libc.call("chdir", "/");
     }

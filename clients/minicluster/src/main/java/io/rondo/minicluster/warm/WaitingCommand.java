@@ -21,7 +21,6 @@ import java.util.TreeMap;
  */
 record WaitingCommand(
         Path process,
-        Path orders,
         List<Path> descriptors,
         List<String> jvm,
         String mainClass,
@@ -52,7 +51,6 @@ record WaitingCommand(
         }
         return new WaitingCommand(
                 process,
-                open.get(1),
                 open.subList(2, open.size()),
                 words.subList(BEFORE_JAVA, main),
                 words.get(main),
@@ -78,6 +76,10 @@ record WaitingCommand(
             throw new IOException(process + " waits no more");
         }
         return new FileOutputStream(open.get(0).toFile(), true);
+    }
+
+    static Path ordersOf(String request) throws IOException {
+        return descriptorsIn(request).get(1);
     }
 
     private static List<Path> descriptorsIn(String request) throws IOException {

@@ -1,6 +1,8 @@
 package io.rondo.minicluster.warm;
 
+import io.rondo.base.lifecycle.BetweenJobs;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.log.ProcessLog;
 import io.rondo.worker.child.JobTraces;
 import java.io.BufferedReader;
 import java.io.FileOutputStream;
@@ -27,8 +29,8 @@ public final class WarmClient {
     private static final int TERMINATE = 15;
     private static final int KILLED = 137;
 
-    /** Set before the first command. */
-    private static volatile boolean isThisProcess;
+    /** The answers of the present or the last command's script; null unless this process is a warm client. */
+    private static volatile OutputStream script;
 
     /** What the present command knows to have left behind; null if nothing. */
     private static volatile String doubt;
@@ -40,7 +42,6 @@ public final class WarmClient {
     private WarmClient() throws IOException, ReflectiveOperationException {}
 
     public static void main(String[] args) throws IOException, ReflectiveOperationException, InterruptedException {
-        isThisProcess = true;
         try (BufferedReader requests = Files.newBufferedReader(Path.of("/proc/self/fd/0"))) {
             WarmClient client = new WarmClient();
             client.libc.call("setsid"); // so that Ctrl-C in the minicluster's terminal is not meant for a command
@@ -56,9 +57,16 @@ public final class WarmClient {
         doubt = trace;
     }
 
-    /** The same if the classes of a program may have done so. Their loader must still be open. */
+    /** Tells a warm client's script of the code with which the JVM is about to halt, in case its minicluster is gone by then. */
+    public static void haltsWith(int code) {
+        if (script != null) {
+            tell("ending " + code, script);
+        }
+    }
+
+    /** Like {@link #leaves}, if the classes of a program may have done so. Their loader must still be open. */
     public static void hasRun(ClassLoader program) throws IOException {
-        if (isThisProcess) {
+        if (script != null) {
             JobTraces.unreadableState(program).ifPresent(WarmClient::leaves);
         }
     }
@@ -82,30 +90,34 @@ public final class WarmClient {
     /** Returns the last answer, unless the JVM has to exit. */
     private String run(String request, OutputStream answers) throws IOException, InterruptedException {
         boolean begun = false;
-        try {
+        // The pipe is opened first: once the script is known to wait still, it cannot be another file with the same
+        // number.
+        try (FileChannel orders = FileChannel.open(WaitingCommand.ordersOf(request))) {
             WaitingCommand command = WaitingCommand.of(request);
             Method main = Class.forName(command.mainClass()).getMethod("runWithoutExit", String[].class);
             main.setAccessible(true);
             standIn.takeOn(command);
-            try (FileChannel orders = FileChannel.open(command.orders())) {
-                WaitingCommand.say("ready " + ProcessHandle.current().pid(), answers);
-                JobTraces traces = new JobTraces();
-                if (!awaitOrder(orders)) {
-                    return "own";
-                }
-                begun = true;
-                new DaemonThreads("orders").newThread(() -> obey(orders)).start();
-                int code = call(main, command.arguments().toArray(String[]::new));
-                standIn.restoreOutputs();
-                Optional<String> trace =
-                        Optional.ofNullable(doubt).or(standIn::duty).or(traces::find);
-                if (trace.isPresent()) {
-                    report(trace.get());
-                    tell("ending " + code, answers);
-                    System.exit(code);
-                }
-                return "exit " + code + " " + standIn.bytesRead();
+            JobTraces traces = new JobTraces();
+            WaitingCommand.say("ready " + ProcessHandle.current().pid(), answers);
+            if (!awaitOrder(orders)) {
+                return "own";
             }
+            begun = true;
+            script = answers;
+            new DaemonThreads("orders").newThread(() -> obey(orders)).start();
+            int code = call(main, command.arguments().toArray(String[]::new));
+            standIn.restoreOutputs();
+            ProcessLog.resetLevels();
+            BetweenJobs.run();
+            String result = code + " " + standIn.bytesRead();
+            Optional<String> trace =
+                    Optional.ofNullable(doubt).or(standIn::duty).or(traces::find);
+            if (trace.isPresent()) {
+                report(trace.get());
+                tell("ending " + result, answers);
+                System.exit(code);
+            }
+            return "exit " + result;
         } catch (IOException | ReflectiveOperationException e) {
             if (begun) {
                 throw new IOException(e);

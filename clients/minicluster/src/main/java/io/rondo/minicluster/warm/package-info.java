@@ -13,7 +13,7 @@
  * script      orders         an empty line     only now does the command begin, so it never runs twice
  * script      orders         another           for a signal, upon which the client sends itself SIGTERM
  * client      answers        exit CODE READ    with the bytes that it has taken of a file on standard input
- * client      answers        ending CODE       instead, if the command has left a trace, so that the JVM must exit
+ * client      answers        ending CODE READ  instead, if the command has left a trace, so that the JVM must exit
  * minicluster answers        exit CODE         whenever the JVM exits during a command
  * </pre>
  *

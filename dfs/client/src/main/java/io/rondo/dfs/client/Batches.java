@@ -111,7 +111,7 @@ public final class Batches {
             this.bytes = bytes;
         }
 
-        /** Whether {@link Batches#write} has succeeded. If not, it has left nothing at either path. */
+        /** Whether {@link Batches#write} has succeeded. If not, nothing is at its final path. */
         public boolean isWritten() {
             return written;
         }

@@ -47,6 +47,11 @@ public final class ProcessLog {
         levels = levels.with(setting);
     }
 
+    /** Takes back what {@link #setLevels} has set, in a process that runs another command. */
+    public static void resetLevels() {
+        levels = LogLevels.DEFAULTS;
+    }
+
     /**
      * Makes this process a daemon until the result is closed. Throws USER {@code no-log} if the directory is unusable.
      *

@@ -391,8 +391,12 @@ final class JsonObjects {
         var all = new BitSet();
         all.set(0, type.fields().size());
         JsonObjects single = new JsonObjects(type, all, 1);
-        boolean isGeneric = type.javaClass().getTypeParameters().length > 0; // its components do not take numbers as they lie
-        if (!type.runsCode() && !type.converts() && !isGeneric && Shape.of(type.javaClass()).isRecord()) {
+        boolean isGeneric =
+                type.javaClass().getTypeParameters().length > 0; // its components do not take numbers as they lie
+        if (!type.runsCode()
+                && !type.converts()
+                && !isGeneric
+                && Shape.of(type.javaClass()).isRecord()) {
             single.builder = Shape.of(type.javaClass()).getter();
             single.withPresence = Arrays.copyOf(single.columns, single.columns.length + 1);
         }
