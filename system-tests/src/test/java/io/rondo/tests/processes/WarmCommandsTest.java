@@ -127,7 +127,7 @@ class WarmCommandsTest {
                         "WARM", warm ? "1" : ""));
         builder.environment().keySet().removeIf(name -> name.matches(".*JAVA_(TOOL_)?OPT.*"));
         Process process = builder.start();
-        boolean ended = process.waitFor(3, TimeUnit.MINUTES);
+        boolean ended = process.waitFor(Boolean.getBoolean("rondo.long") ? 10 : 1, TimeUnit.MINUTES);
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         assertTrue(ended, Files.readString(said));
         return Files.readString(said) + "code " + process.exitValue();
@@ -150,6 +150,14 @@ class WarmCommandsTest {
                                 "standard input",
                                 "echo piped | $fs -put -f - /p; { read -r _; $fs -appendToFile - /p; cat; } <in.txt; $fs -cat /p",
                                 "piped\nb\ncode 0"),
+                        new Row(
+                                "input that is closed",
+                                "{ $fs -put -f - /p; echo left; cat; } <in.txt",
+                                "left\ncode 0"),
+                        new Row(
+                                "the level of the log",
+                                "$jobs -D rondo.log-level=debug show j9-9 2>/dev/null; $jobs show j9-9",
+                                "There is no job"),
                         new Row("input that is left", "{ $fs -test -d /; cat; } <in.txt", "a b\nb\ncode 0"),
                         new Row(
                                 "another descriptor",
@@ -177,7 +185,7 @@ class WarmCommandsTest {
                                 "code 130"),
                         new Row(
                                 "two at once, and kill -9",
-                                "$probe wait & read -r <waits; $probe tell; disown; kill -9 $!; tail --pid $(cat pid) -f -s 0.1 /dev/null",
+                                "$probe wait & read -r <waits; $probe tell; disown; kill -9 $!; tail --pid $(cat pid) -f -s 0.1 /dev/null; true",
                                 "told"))
                 .map(row -> DynamicTest.dynamicTest(row.name(), () -> {
                     String own = run(false, row.script());

@@ -26,7 +26,7 @@ import org.apache.hadoop.fs.permission.FsPermission;
 final class LocalFiles extends RawLocalFileSystem {
     private static final String SCHEME = "file";
     private static final int MAX_NAME = 255;
-    private static final String COPYING = "._COPYING_";
+    static final String COPYING = "._COPYING_";
     private static final String CHECKSUM = ".crc";
     private static final String MODE = "unix:mode";
     private static final int SET_IDS = 06000;

@@ -44,7 +44,6 @@ import org.apache.hadoop.fs.shell.PathData;
  * failure. For one run. What its threads share is final or in concurrent collections.
  */
 final class TreeCopy {
-    private static final String UNFINISHED = "._COPYING_";
 
     /** A batch ends with the file that brings it to this size. */
     private static final int BATCH_BYTES = 4 << 20;
@@ -113,7 +112,7 @@ final class TreeCopy {
     static boolean mayClash(List<String> names) {
         Set<String> seen = new HashSet<>();
         for (String name : names) {
-            if (name.endsWith(UNFINISHED)
+            if (name.endsWith(LocalFiles.COPYING)
                     || (name.startsWith(".") && name.endsWith(".crc"))
                     || !seen.add(name.toLowerCase(Locale.ROOT))) {
                 return true;
@@ -366,7 +365,7 @@ final class TreeCopy {
         List<Optional<Batches.SmallFile>> copies = new ArrayList<>();
         for (TreeEntry file : files) {
             Optional<byte[]> bytes = free.get(copies.size()) ? read(file) : Optional.empty();
-            copies.add(bytes.map(all -> new Batches.SmallFile(file.path, file.path + UNFINISHED, all)));
+            copies.add(bytes.map(all -> new Batches.SmallFile(file.path, file.path + LocalFiles.COPYING, all)));
         }
         batches.write(
                 copies.stream().flatMap(Optional::stream).toList(),
