@@ -261,6 +261,11 @@ run() { # main class, arguments
   exec "$@"
 }
 
+# For a command whose main class a warm client can call: see docs/reference/jvm.md.
+allow_warm_client() {
+  may_run_warm=1
+}
+
 # Sets warm_queue to the named pipe of a minicluster that runs. It has the name of the process that holds it open.
 find_warm_queue() {
   local descriptor
