@@ -37,9 +37,7 @@ final class TrainingRun {
                 submit("-D", "rondo.cluster=", "examples", "wordcount", input.toString(), directory + "/out");
         TrainingSource.run(directory, input);
         TrainingTables.run(directory);
-        succeeded &= new CopyCommand()
-                        .execute(new String[] {"-D", "rondo.cluster=", directory + "/items.csv", directory + "/copied"})
-                == ExitCode.SUCCEEDED;
+        succeeded &= TrainingCopies.run(directory);
         TrainingEvents.run(directory);
         TrainingState.run(directory);
         try (ThreadCluster cluster = ThreadCluster.start(MiniClusterSettings.small())) {

@@ -1,5 +1,11 @@
 package io.rondo.iceberg.write;
 
+import java.lang.invoke.MethodType;
+import java.util.Arrays;
+import io.rondo.formats.file.RefusedRow;
+import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.SinkWriter;
@@ -83,6 +89,15 @@ class AttemptWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judge {
         } catch (IOException | RuntimeException e) {
             throw failed(e, value);
         }
+    }
+
+    /** The writer for a table without partitions. */
+    static <R> AttemptWriter<R> of(TableTarget target, Table table, Attempt attempt, UnaryOperator<Exception> worded) {
+        return target.columnsOf(table)
+                .componentsAsStored(target.row())
+                .filter(any -> target.upsert().isEmpty() && attempt.valueType() == target.row().javaClass())
+                .<AttemptWriter<R>>map(components -> new OfColumns<>(target, table, attempt, worded, components))
+                .orElseGet(() -> new AttemptWriter<>(target, table, attempt, worded));
     }
 
     final void beginFile() throws IOException {
@@ -229,6 +244,84 @@ class AttemptWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judge {
         files.delete(List.of(listFile(), listFile() + TaskSearches.SUFFIX, prefix + WrittenFile.MARKED));
         if (!files.has(target.reservation())) {
             files.removeIfEmpty();
+        }
+    }
+
+    /** For records whose components are the values of their columns. */
+    private static final class OfColumns<R> extends AttemptWriter<R> implements BatchWriter {
+        /** That of each column of a file. */
+        private final int[] components;
+
+        private int refusedRow = -1;
+
+        OfColumns(TableTarget target, Table table, Attempt attempt, UnaryOperator<Exception> worded, int[] components) {
+            super(target, table, attempt, worded);
+            this.components = components;
+        }
+
+        @Override
+        public void write(Column[] all, int[] rows, int count) {
+            ConnectorFailure.calling(target.name(), () -> {
+                super.requireIntact();
+                try {
+                    append(all, rows, count);
+                } catch (RefusedRow e) {
+                    refusedRow = rows[e.index()];
+                    throw refusal(all, e.problem());
+                } catch (IOException | RuntimeException e) {
+                    throw super.failed(e);
+                }
+                return null;
+            });
+        }
+
+        private void append(Column[] all, int[] rows, int count) throws IOException {
+            Column[] stored = new Column[components.length];
+            int good = count;
+            for (int i = 0; i < stored.length; i++) {
+                stored[i] = all[components[i]];
+                if (columns.members().get(i).field().required()) {
+                    good = beforeNull(stored[i], rows, good);
+                }
+            }
+            if (good > 0) {
+                if (super.file == null) {
+                    beginFile();
+                }
+                super.file.write(stored, rows, good);
+                if (super.file.isFull()) {
+                    super.finishFile();
+                }
+            }
+            if (good < count) {
+                throw new RefusedRow(good, new BadValue(ColumnMapping.NULL_IN_REQUIRED));
+            }
+        }
+
+        private static int beforeNull(Column column, int[] rows, int count) {
+            int good = 0;
+            while (good < count && !column.isNull(rows[good])) {
+                good++;
+            }
+            return good;
+        }
+
+        /** In the words that the row would get as a single record. */
+        private Exception refusal(Column[] all, RuntimeException problem) {
+            Object[] values = new Object[all.length];
+            Arrays.setAll(values, i -> all[i].get(refusedRow, MethodType.methodType(target.row().classOf(i)).wrap().returnType()));
+            Object row = target.row().create(values);
+            try {
+                columns.requireStorable(row);
+            } catch (BadValue e) {
+                return failed(e, row);
+            }
+            return failed(problem, row);
+        }
+
+        @Override
+        public int refusedRow() {
+            return refusedRow;
         }
     }
 

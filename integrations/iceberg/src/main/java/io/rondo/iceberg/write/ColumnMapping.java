@@ -1,5 +1,6 @@
 package io.rondo.iceberg.write;
 
+import java.util.Optional;
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.recorded.Advice;
 import io.rondo.formats.parquet.write.FileField;
@@ -32,6 +33,8 @@ import org.apache.iceberg.types.Types.NestedField;
  * @param members of a struct, in the table's order, without those that a file can leave out
  */
 record ColumnMapping(FileField field, UnaryOperator<Object> value, List<ColumnMapping> members) {
+    static final String NULL_IN_REQUIRED = "the value is null, and the table requires one";
+
     /**
      * The mapping of whole rows.
      *
@@ -63,6 +66,23 @@ record ColumnMapping(FileField field, UnaryOperator<Object> value, List<ColumnMa
         } catch (BadValue e) {
             throw unfit(row, e);
         }
+    }
+
+    /** For each of the members the component that has its values as they are stored. Empty unless all members are such scalars. */
+    Optional<int[]> componentsAsStored(RowType<?> row) {
+        int[] positions = row.positionsIn(members.stream().map(member -> member.field.name()).toList());
+        int[] components = new int[members.size()];
+        int found = 0;
+        for (int i = 0; i < positions.length; i++) {
+            if (positions[i] >= 0
+                    && row.fields().get(i).type() instanceof ScalarType own
+                    && members.get(positions[i]).field.type() instanceof ScalarType stored
+                    && own.javaClass() == stored.javaClass()) {
+                components[positions[i]] = i;
+                found++;
+            }
+        }
+        return found == components.length && !row.converts() ? Optional.of(components) : Optional.empty();
     }
 
     private static IllegalPlan unfit(RowType<?> row, BadValue problem) {
@@ -117,7 +137,7 @@ record ColumnMapping(FileField field, UnaryOperator<Object> value, List<ColumnMa
         boolean required = to.isRequired();
         return present.with(value -> {
             if (value == null && required) {
-                throw new BadValue("the value is null, and the table requires one");
+                throw new BadValue(NULL_IN_REQUIRED);
             }
             return value == null ? null : present.value.apply(value);
         });

@@ -547,7 +547,7 @@ public record TableTarget(
             try {
                 return table.spec().isPartitioned() && !onlyDeletes()
                         ? new AttemptWriter.ByPartition<>(this, table, attempt, catalog::worded)
-                        : new AttemptWriter<>(this, table, attempt, catalog::worded);
+                        : AttemptWriter.of(this, table, attempt, catalog::worded);
             } catch (RuntimeException e) {
                 throw catalog.worded(e);
             }

@@ -29,7 +29,8 @@ import java.util.stream.IntStream;
  * <p>A function may return the same mutable object for every record, so steps with such types take single records. A
  * record is taken apart only if its constructor and accessors have no code of their own, since it is rebuilt for each
  * step. Nor do the steps that {@link ObjectSteps} has found work on batches. A plain bean lies in columns from its reader
- * up to the first step that does more than read it, which gets an object of its own.
+ * up to the first step that does more than read it, which gets an object of its own. So does a record with lists or maps, if it is
+ * only filtered and written.
  */
 public final class Layouts {
 
@@ -47,6 +48,9 @@ public final class Layouts {
     /** The steps whose values are plain beans as a reader has made them, which no function has changed or kept. */
     private final BitSet freshBeans = new BitSet();
 
+    /** The steps on the way from a reader to one output, where no function sees a part of a record that could change. */
+    private final BitSet copying = new BitSet();
+
     /** The steps that make the results of folds and sorts, by the ids of their shuffles. */
     private final Map<Integer, Step> ends = new HashMap<>();
 
@@ -63,6 +67,9 @@ public final class Layouts {
         this.needed = NeededComponents.of(plan);
         for (Step step : plan.steps()) {
             freshBeans.set(step.id(), leavesFreshBeans(step));
+            if (step.action() instanceof Action.Write) {
+                copying.set(step.id(), takesUntouchedRows(step));
+            }
         }
         plan.steps().stream()
                 .filter(step -> step.action() instanceof Action.Gather)
@@ -72,6 +79,26 @@ public final class Layouts {
                 ? !plan.outputs().get(write.output()).takesRowsInAnyOrder()
                 : runsUsersCode(step)
                         || (step.action() instanceof Action.Each && ObjectStep.isAlone(step.id(), objectSteps)));
+    }
+
+    /** If so, it adds the steps before this one to {@link #copying}. */
+    private boolean takesUntouchedRows(Step step) {
+        Step before = plan.input(step, 0);
+        Class<?> type = before.types().valueClass();
+        long takers = plan.steps().stream().filter(other -> other.inputs().contains(before.id())).count();
+        boolean untouched = takers == 1
+                && step.lookups().isEmpty()
+                && (before.action() instanceof Action.Read read
+                        ? plan.inputs().get(read.input()).makesFreshRows()
+                        : before.form() instanceof Form.Filter
+                                && Shape.of(type).with(NeededComponents.readBy(before.functions().getFirst(), 0, type)).isImmutable()
+                                && takesUntouchedRows(before));
+        copying.set(before.id(), untouched);
+        return untouched;
+    }
+
+    private boolean fitsBatches(Step step, Layout layout) {
+        return (layout.isImmutable() || (copying.get(step.id()) && layout.values().isRecord())) && !takingObjects.get(step.id());
     }
 
     private boolean leavesFreshBeans(Step step) {
@@ -139,7 +166,7 @@ public final class Layouts {
 
     /** The records that a step leaves. */
     public Optional<Layout> after(Step step) {
-        return evenIfMutable(step).filter(layout -> layout.isImmutable() && !takingObjects.get(step.id()));
+        return evenIfMutable(step).filter(layout -> fitsBatches(step, layout));
     }
 
     /** The same for records that nobody else has, as a reader makes them. */
@@ -150,7 +177,7 @@ public final class Layouts {
     /** The records that a step takes from one of its inputs. */
     public Optional<Layout> before(Step step, int input) {
         return layout(plan.input(step, input).types(), takesFreshBeans(step, input), needed.ofSide(step.id(), input))
-                .filter(layout -> layout.isImmutable() && !takingObjects.get(step.id()));
+                .filter(layout -> fitsBatches(step, layout));
     }
 
     /** Whether batches can hold both what a step takes and what it leaves. */
