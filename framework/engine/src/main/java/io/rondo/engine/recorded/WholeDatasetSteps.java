@@ -1,5 +1,6 @@
 package io.rondo.engine.recorded;
 
+import io.rondo.api.Function1;
 import io.rondo.api.Emitter;
 import io.rondo.api.Function2;
 import io.rondo.api.codec.Descending;
@@ -99,7 +100,7 @@ final class WholeDatasetSteps {
                                 rank,
                                 OrderRanks.readersOf(order.function()),
                                 Optional.empty(),
-                                new Form.Rank(order.function(), order.type().type())),
+                                new Form.Rank(order.function(), order.type().type()), false),
                         (key, value, out) -> out.emit(rank.apply(key, value), new Pair(key, value)))
                 .gather(verb, format, Flow.INTERNAL)
                 .mapKeys(verb, flow.types(), new Form.Unpair(), Pair::unpack)
@@ -115,15 +116,18 @@ final class WholeDatasetSteps {
                 new DataType(order.descending() ? UntiedDescending.class : Untied.class, List.of(order.type()));
         ShuffleFormat format =
                 ShuffleFormat.inOrder(Codecs.sortKey(untied), flow.types().pairs(), 0);
-        return flow.mapKeys(sort.verb(), Flow.INTERNAL, order.function(), Form.OPAQUE, (key, value, out) -> {
-                    Object rank = order.rank().apply(key, value);
-                    byte[] record = shortened(valueFirst.encode(new Pair(value, key)));
-                    out.emit(
-                            order.descending() ? new UntiedDescending<>(rank, record) : new Untied<>(rank, record),
-                            new Pair(key, value));
-                })
+        Function2<Object, Object, Object> untiedRank = (key, value) -> {
+            Object rank = order.rank().apply(key, value);
+            byte[] record = shortened(valueFirst.encode(new Pair(value, key)));
+            return order.descending() ? new UntiedDescending<>(rank, record) : new Untied<>(rank, record);
+        };
+        Function1<Object, Object> whole = value -> value;
+        var form = new Form.SortKey(
+                untiedRank, Form.readersOf(List.of(whole)), Optional.empty(), new Form.Rank(order.function(), untied.type()), true);
+        return flow.mapKeys(sort.verb(), Flow.INTERNAL, order.function(), form,
+                        (key, value, out) -> out.emit(untiedRank.apply(key, value), new Pair(key, value)))
                 .gather(sort.verb(), format, Flow.INTERNAL)
-                .mapKeys(sort.verb(), flow.types(), Form.OPAQUE, Pair::unpack)
+                .mapKeys(sort.verb(), flow.types(), new Form.Unpair(), Pair::unpack)
                 .withSorted(true);
     }
 

@@ -190,6 +190,10 @@ public final class NeededComponents {
             return or(readByAll(sort.readers(), type), passedOn(step, type));
         } else if (form instanceof Form.Unpair) {
             return passedOn(step, type);
+        } else if (form instanceof Form.Numbering numbering) {
+            return mapped(step, numbering.result(), 0, type);
+        } else if (form instanceof Form.Blind blind) {
+            return blind.passesValues() ? passedOn(step, type) : new BitSet();
         } else if (form instanceof Form.Rejects) {
             return new BitSet();
         } else if (form instanceof Form.Start start

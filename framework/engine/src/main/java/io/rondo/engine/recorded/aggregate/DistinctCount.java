@@ -1,5 +1,6 @@
 package io.rondo.engine.recorded.aggregate;
 
+import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.distinctcount.HyperLogLog;
 import com.dynatrace.hash4j.hashing.Hashing;
 import io.rondo.plan.bytes.ByteInput;
@@ -22,14 +23,16 @@ final class DistinctCount implements Accumulator {
 
     private static final int SKETCH_BYTES = 3 << 10;
 
+    private static final Hasher64 HASHER = Hashing.komihash5_0();
+
     /** Sorted; empty if there is a sketch. */
     private long[] hashes = {};
 
     private HyperLogLog sketch;
 
-    static DistinctCount of(byte[] value) {
+    static DistinctCount of(ByteOutput value) {
         DistinctCount one = new DistinctCount();
-        one.add(Hashing.komihash5_0().hashBytesToLong(value));
+        one.hashes = new long[] {HASHER.hashBytesToLong(value.bytes, 0, value.position)};
         return one;
     }
 

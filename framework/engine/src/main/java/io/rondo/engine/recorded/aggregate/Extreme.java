@@ -31,6 +31,9 @@ record Extreme(Object rank, Object result) {
         Comparator<Object> ascending = Orders.comparator(rankType, verb);
         Comparator<Extreme> order = Comparator.comparing(Extreme::rank, largest ? ascending.reversed() : ascending)
                 .thenComparing(Extreme::result, Orders.byBytes(Codecs.value(type)));
+        if (PrimitiveExtreme.canHold(rankType.type(), type.type())) {
+            return PrimitiveExtreme.statistic(type, largest);
+        }
         UnaryOperator<Object> copyRank = Copies.of(rankType);
         UnaryOperator<Object> copyResult = Copies.of(type);
         return Statistic.ofStates(

@@ -1,5 +1,6 @@
 package io.rondo.engine.recorded.aggregate;
 
+import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.api.Aggregate;
 import io.rondo.api.Combiner;
 import io.rondo.api.Function1;
@@ -218,7 +219,12 @@ record Statistic(
 
     private static Statistic approximateDistinct(Codec<Object> values) {
         Codec<DistinctCount> states = new FunctionCodec<>("hashes", false, DistinctCount::write, DistinctCount::read);
-        Function1<Object, ?> start = one -> DistinctCount.of(values.encode(one));
+        ByteOutput encoded = new ByteOutput(Long.BYTES);
+        Function1<Object, ?> start = one -> {
+            encoded.position = 0;
+            values.write(one, encoded);
+            return DistinctCount.of(encoded);
+        };
         return ofStates(start, DistinctCount::merge, states, DistinctCount::estimate, ZERO, LONG);
     }
 }

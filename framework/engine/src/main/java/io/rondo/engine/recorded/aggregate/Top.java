@@ -1,5 +1,6 @@
 package io.rondo.engine.recorded.aggregate;
 
+import java.util.Arrays;
 import io.rondo.api.Emitter;
 import io.rondo.api.Function1;
 import io.rondo.api.Function2;
@@ -71,7 +72,7 @@ public final class Top {
             throw new IllegalPlan(verb + "(" + count + ", …): there must be at least 1.");
         }
         Comparator<Object> ascending = Orders.comparator(rankType, verb);
-        Comparator<Object> ties = Orders.byBytes(codec);
+        Comparator<Object> ties = againstKept(codec);
         this.count = count;
         this.rankOrder = descending ? ascending.reversed() : ascending;
         this.order = (left, right) -> {
@@ -82,6 +83,24 @@ public final class Top {
         this.ranks = new Delimited<>(Codecs.value(rankType));
         this.values = new Delimited<>(codec);
         this.name = (descending ? "top(" : "bottom(") + count + "," + rankType + "," + codec.name() + ")";
+    }
+
+    /** Compares encodings. The right value is mostly the head of the heap, which never changes, so its encoding is kept. */
+    private static Comparator<Object> againstKept(Codec<Object> codec) {
+        ByteOutput first = new ByteOutput(32);
+        ByteOutput second = new ByteOutput(32);
+        Object[] encoded = {second};
+        return (left, right) -> {
+            first.position = 0;
+            codec.write(left, first);
+            if (right != encoded[0]) {
+                encoded[0] = second; // in case the codec throws
+                second.position = 0;
+                codec.write(right, second);
+                encoded[0] = right;
+            }
+            return Arrays.compareUnsigned(first.bytes, 0, first.position, second.bytes, 0, second.position);
+        };
     }
 
     /**

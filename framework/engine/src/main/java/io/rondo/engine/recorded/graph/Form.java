@@ -98,6 +98,9 @@ public sealed interface Form {
     /** Wants only the first records of each task. The steps that lead only here may stop when it has them. */
     record First(int count) implements Form {}
 
+    /** Looks at no value. It passes each on, or none. */
+    record Blind(boolean passesValues) implements Form {}
+
     /** Prints its records. No step follows it. */
     record Print() implements Form {}
 
@@ -106,7 +109,7 @@ public sealed interface Form {
      *
      * @param input the one in whose order they are numbered; empty after a sort
      */
-    record Numbering(OptionalInt input) implements Form {}
+    record Numbering(OptionalInt input, Function2<Object, Object, Object> result) implements Form {}
 
     /** A function of the user, and the parameter at which it takes a step's values. */
     record Reader(Object function, int parameter) {}
@@ -118,12 +121,14 @@ public sealed interface Form {
      * @param readers the functions to which it gives the value
      * @param ownKey finds the record's own key in the new one. If it is empty, key and value go on as a pair
      * @param rank gives the new key, or its part after the record's own key
+     * @param breaksTies whether the record's key and whole value follow that in the new key
      */
     record SortKey(
             Function2<Object, Object, Object> key,
             List<Reader> readers,
             Optional<UnaryOperator<Object>> ownKey,
-            Rank rank)
+            Rank rank,
+            boolean breaksTies)
             implements Form {}
 
     /** A function of a record's value by whose results the records are sorted, and the class of these results. */
