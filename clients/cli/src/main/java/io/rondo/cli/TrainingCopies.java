@@ -14,7 +14,8 @@ final class TrainingCopies {
     private static final int ROWS = 3000;
 
     /** Each file is made of the one before it. */
-    private static final List<String> FILES = List.of("a.csv", "b.parquet", "c.jsonl", "d.parquet", "e.parquet", "f.csv");
+    private static final List<String> FILES =
+            List.of("a.csv", "b.parquet", "c.jsonl", "d.parquet", "e.parquet", "f.csv");
 
     private TrainingCopies() {}
 
@@ -23,7 +24,8 @@ final class TrainingCopies {
         write(directory.resolve(FILES.getFirst()));
         boolean succeeded = true;
         for (int i = 1; i < FILES.size(); i++) {
-            String[] words = {"-D", "rondo.cluster=", directory + "/" + FILES.get(i - 1), directory + "/" + FILES.get(i)};
+            String[] words = {"-D", "rondo.cluster=", directory + "/" + FILES.get(i - 1), directory + "/" + FILES.get(i)
+            };
             succeeded &= new CopyCommand().execute(words) == ExitCode.SUCCEEDED;
         }
         return succeeded;

@@ -36,7 +36,15 @@ final class BenchmarkReport {
     private static String group(String name) {
         return switch (name) {
             case "tpch", "tpch-decimals", "tpch-spark", "groupings", "joins", "chores" -> "Queries on tables";
-            case "csv-query", "csv-to-parquet", "postgres", "copy-csv", "copy-postgres", "upsert" -> "CSV and loading";
+            case "csv-query",
+                    "csv-to-parquet",
+                    "postgres",
+                    "copy-csv",
+                    "copy-gzip",
+                    "copy-json",
+                    "copy-parquet",
+                    "copy-postgres",
+                    "upsert" -> "CSV and loading";
             case "tpch-heap", "tpch-workers", "tpch-bucket", "files", "incremental" -> VARIANTS;
             case "store-sync" -> "The store and HDFS";
             default -> name.startsWith("hadoop-") ? "Hadoop's jobs" : "MapReduce jobs";

@@ -43,6 +43,9 @@ final class BenchmarkTable {
             "incremental",
             "postgres",
             "copy-csv",
+            "copy-gzip",
+            "copy-json",
+            "copy-parquet",
             "copy-postgres",
             LakeUpsert.NAME,
             "store-sync");
@@ -63,6 +66,7 @@ final class BenchmarkTable {
     private final double scale;
     private final TpchTable tpch;
     private final HadoopJars hadoop;
+    private final Conversions conversions;
 
     BenchmarkTable(BenchmarkOptions options, SystemCommands systems, TpchTable tpch) {
         this.directory = options.directory();
@@ -73,6 +77,7 @@ final class BenchmarkTable {
         this.scale = options.scale();
         this.tpch = tpch;
         this.hadoop = new HadoopJars(directory, systems);
+        this.conversions = new Conversions(directory, systems, scaled(10_000_000));
     }
 
     private long scaled(long full) {
@@ -87,7 +92,10 @@ final class BenchmarkTable {
         return switch (name) {
             case "csv-query" -> tpch.csvQuery(name);
             case "csv-to-parquet" -> tpch.csvToParquet(name);
-            case "copy-csv" -> copyCsv(name);
+            case "copy-csv" -> conversions.row(name, "CSV", ".csv");
+            case "copy-gzip" -> conversions.row(name, "gzipped CSV", ".csv.gz");
+            case "copy-json" -> conversions.row(name, "JSON Lines", ".jsonl");
+            case "copy-parquet" -> conversions.row(name, "Parquet", ".parquet");
             case "small" -> small();
             case "warm" -> warm();
             case "wordcount" -> wordCount();
@@ -106,18 +114,6 @@ final class BenchmarkTable {
             case "store-sync" -> store(name);
             default -> throw new IllegalArgumentException("There is no row " + name + ". The rows are " + NAMES + ".");
         };
-    }
-
-    private BenchmarkRow copyCsv(String name) throws IOException, InterruptedException {
-        PeerProgram.DUCKDB.require("checks its result");
-        Path input = PostgresLoad.orders(directory, scaled(40_000_000));
-        return new BenchmarkRow(
-                name,
-                "Conversion of " + megabytes(input) + " of CSV to Parquet, with a record and without one.",
-                new ParquetComparison(directory, List.of()),
-                List.of(
-                        systems.rondoProgram("Rondo, record", ConvertOrders.class, input.toString()),
-                        systems.rondoCopy(input.toString())));
     }
 
     private BenchmarkRow small() throws IOException, InterruptedException {

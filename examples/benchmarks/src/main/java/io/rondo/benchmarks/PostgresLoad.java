@@ -124,7 +124,7 @@ final class PostgresLoad implements AutoCloseable {
                                 "read_csv(" + SqlEngines.literal(csv) + ", types = {amount: 'decimal(10, 2)'})")
                         : digests.summarize(output.resolve("orders")),
                 List.of(
-                        systems.rondoCopy("jdbc:" + uri()),
+                        systems.rondoCopy("jdbc:" + uri(), ""),
                         new Contender(
                                 "psql \\copy",
                                 false,

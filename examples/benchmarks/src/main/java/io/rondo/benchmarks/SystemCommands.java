@@ -113,10 +113,10 @@ final class SystemCommands {
         return new Contender(system, false, words, output);
     }
 
-    /** {@code bin/copy} into Parquet. */
-    Contender rondoCopy(String source) {
+    /** {@code bin/copy} into Parquet: into one file, or without a suffix into a directory. */
+    Contender rondoCopy(String source, String suffix) {
         String system = "Rondo, copy";
-        Path output = output(system);
+        Path output = Path.of(output(system) + suffix);
         return new Contender(
                 system,
                 false,

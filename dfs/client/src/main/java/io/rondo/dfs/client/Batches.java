@@ -111,7 +111,7 @@ public final class Batches {
             this.bytes = bytes;
         }
 
-        /** Whether {@link Batches#write} has succeeded. If not, nothing is at its final path. */
+        /** Whether {@link Batches#write} is known to have succeeded. */
         public boolean isWritten() {
             return written;
         }

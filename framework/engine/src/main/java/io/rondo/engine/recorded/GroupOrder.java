@@ -58,7 +58,8 @@ record GroupOrder(Function1<Object, Object> rank, boolean descending) {
                 this::compose,
                 OrderRanks.readersOf(rank),
                 Optional.of(GroupOrder::ownKey),
-                new Form.Rank(rank, ResultTypes.of(rank, verb()).type()), false);
+                new Form.Rank(rank, ResultTypes.of(rank, verb()).type()),
+                false);
     }
 
     Object compose(Object key, Object value) throws Exception {

@@ -56,7 +56,9 @@ final class NumberSteps {
                 Code.CHANGES_KEYS,
                 new Form.Numbering(input, result));
         return ordered.then(
-                        VERB, new Action.Each(Placing::new, Code.CHANGES_KEYS, new Form.Blind(true)), StepTypes.of(placed, flow.valueType()))
+                        VERB,
+                        new Action.Each(Placing::new, Code.CHANGES_KEYS, new Form.Blind(true)),
+                        StepTypes.of(placed, flow.valueType()))
                 .then(VERB, numbering, flow.types().withValues(() -> ResultTypes.of(result, VERB)), result, before)
                 .withSorted(true);
     }
@@ -73,7 +75,8 @@ final class NumberSteps {
     /** For each task, the number of records in the tasks before it. */
     private static Lookup<Integer, Long> recordsBefore(Flow flow) {
         ShuffleFormat format = ShuffleFormat.inOrder(Codecs.key(TASK), Codecs.value(COUNT), 1);
-        Flow sums = flow.then(VERB, new Action.Each(Counting::new, Code.CHANGES_KEYS, new Form.Blind(false)), Flow.INTERNAL)
+        Flow sums = flow.then(
+                        VERB, new Action.Each(Counting::new, Code.CHANGES_KEYS, new Form.Blind(false)), Flow.INTERNAL)
                 .then(
                         VERB,
                         new Action.Gather(format, Optional.of(Adding::new), Code.CHANGES_KEYS),

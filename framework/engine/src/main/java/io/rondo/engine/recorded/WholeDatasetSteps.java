@@ -1,7 +1,7 @@
 package io.rondo.engine.recorded;
 
-import io.rondo.api.Function1;
 import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
 import io.rondo.api.Function2;
 import io.rondo.api.codec.Descending;
 import io.rondo.engine.data.codec.Codec;
@@ -100,7 +100,8 @@ final class WholeDatasetSteps {
                                 rank,
                                 OrderRanks.readersOf(order.function()),
                                 Optional.empty(),
-                                new Form.Rank(order.function(), order.type().type()), false),
+                                new Form.Rank(order.function(), order.type().type()),
+                                false),
                         (key, value, out) -> out.emit(rank.apply(key, value), new Pair(key, value)))
                 .gather(verb, format, Flow.INTERNAL)
                 .mapKeys(verb, flow.types(), new Form.Unpair(), Pair::unpack)
@@ -123,8 +124,16 @@ final class WholeDatasetSteps {
         };
         Function1<Object, Object> whole = value -> value;
         var form = new Form.SortKey(
-                untiedRank, Form.readersOf(List.of(whole)), Optional.empty(), new Form.Rank(order.function(), untied.type()), true);
-        return flow.mapKeys(sort.verb(), Flow.INTERNAL, order.function(), form,
+                untiedRank,
+                Form.readersOf(List.of(whole)),
+                Optional.empty(),
+                new Form.Rank(order.function(), untied.type()),
+                true);
+        return flow.mapKeys(
+                        sort.verb(),
+                        Flow.INTERNAL,
+                        order.function(),
+                        form,
                         (key, value, out) -> out.emit(untiedRank.apply(key, value), new Pair(key, value)))
                 .gather(sort.verb(), format, Flow.INTERNAL)
                 .mapKeys(sort.verb(), flow.types(), new Form.Unpair(), Pair::unpack)

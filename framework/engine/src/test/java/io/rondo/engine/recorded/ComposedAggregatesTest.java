@@ -15,7 +15,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.rondo.api.Aggregate;
+import io.rondo.api.Function1;
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDateTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +95,26 @@ class ComposedAggregatesTest {
         assertNull(of(maxBy(Point::name, Point::x), points));
         assertEquals(points[2], of(maxBy(point -> point, Point::x), points));
         assertNull(of(maxBy(Point::name, Point::x), points[1]));
+    }
+
+    @Test
+    void numbersAreChosenAsOtherValuesAre() throws Exception {
+        Point[] points = {at(-0.0, 1), at(0, 2), at(-2, 3), at(-1, 4), new Point(null, 5.0, null), at(Double.NaN, 6)};
+        assertEquals(6.0, of(maxBy(Point::y, Point::x), points));
+        assertEquals(3.0, of(minBy(Point::y, Point::x), points));
+        assertEquals(1.0, of(minBy(Point::y, Point::x), points[1], points[0]));
+        assertNull(of(maxBy(Point::y, Point::x), points[0], points[4]));
+        assertEquals(2.0, of(maxBy(Point::y, Point::x), at(1, 3), at(1, 2), at(1, 4)));
+        assertEquals(2.0, of(minBy(Point::y, Point::x), at(1, 3), at(1, 2), at(1, 4)));
+
+        Function1<Point, Instant> instant =
+                point -> Instant.ofEpochSecond(-1, point.x().longValue());
+        Function1<Point, LocalDateTime> local =
+                point -> LocalDateTime.MAX.minusNanos(point.x().longValue());
+        Point[] times = {at(2, 7), at(1_000_000_001, 8), at(1, 9)};
+        assertEquals(9.0, of(minBy(Point::y, instant), times));
+        assertEquals(8.0, of(maxBy(Point::y, instant), times));
+        assertEquals(9.0, of(maxBy(Point::y, local), times));
     }
 
     @Test

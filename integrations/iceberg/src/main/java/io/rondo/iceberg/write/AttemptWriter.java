@@ -1,22 +1,22 @@
 package io.rondo.iceberg.write;
 
-import java.lang.invoke.MethodType;
-import java.util.Arrays;
-import io.rondo.formats.file.RefusedRow;
-import io.rondo.engine.planned.io.ConnectorFailure;
-import io.rondo.engine.data.batch.Column;
-import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.SinkWriter;
+import io.rondo.engine.data.batch.BatchWriter;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.executed.io.PartitionedWriter;
+import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.recorded.Advice;
 import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.engine.recorded.reject.RowText;
+import io.rondo.formats.file.RefusedRow;
 import io.rondo.formats.row.BadValue;
 import java.io.Closeable;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.lang.invoke.MethodType;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -95,7 +95,8 @@ class AttemptWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judge {
     static <R> AttemptWriter<R> of(TableTarget target, Table table, Attempt attempt, UnaryOperator<Exception> worded) {
         return target.columnsOf(table)
                 .componentsAsStored(target.row())
-                .filter(any -> target.upsert().isEmpty() && attempt.valueType() == target.row().javaClass())
+                .filter(any -> target.upsert().isEmpty()
+                        && attempt.valueType() == target.row().javaClass())
                 .<AttemptWriter<R>>map(components -> new OfColumns<>(target, table, attempt, worded, components))
                 .orElseGet(() -> new AttemptWriter<>(target, table, attempt, worded));
     }
@@ -309,7 +310,13 @@ class AttemptWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judge {
         /** In the words that the row would get as a single record. */
         private Exception refusal(Column[] all, RuntimeException problem) {
             Object[] values = new Object[all.length];
-            Arrays.setAll(values, i -> all[i].get(refusedRow, MethodType.methodType(target.row().classOf(i)).wrap().returnType()));
+            Arrays.setAll(
+                    values,
+                    i -> all[i].get(
+                            refusedRow,
+                            MethodType.methodType(target.row().classOf(i))
+                                    .wrap()
+                                    .returnType()));
             Object row = target.row().create(values);
             try {
                 columns.requireStorable(row);

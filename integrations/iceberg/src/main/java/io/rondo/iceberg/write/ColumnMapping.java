@@ -1,6 +1,5 @@
 package io.rondo.iceberg.write;
 
-import java.util.Optional;
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.recorded.Advice;
 import io.rondo.formats.parquet.write.FileField;
@@ -17,6 +16,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.iceberg.Schema;
@@ -70,7 +70,8 @@ record ColumnMapping(FileField field, UnaryOperator<Object> value, List<ColumnMa
 
     /** For each of the members the component that has its values as they are stored. Empty unless all members are such scalars. */
     Optional<int[]> componentsAsStored(RowType<?> row) {
-        int[] positions = row.positionsIn(members.stream().map(member -> member.field.name()).toList());
+        int[] positions = row.positionsIn(
+                members.stream().map(member -> member.field.name()).toList());
         int[] components = new int[members.size()];
         int found = 0;
         for (int i = 0; i < positions.length; i++) {

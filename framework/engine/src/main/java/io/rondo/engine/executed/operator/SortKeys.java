@@ -40,7 +40,9 @@ interface SortKeys {
     private static SortKeys throughObjects(Optional<Form.SortKey> form, Codec<Object> codec, Layout in, Cursor cursor) {
         NarrowSteps.Results results = NarrowSteps.Results.of(Shape.packed(codec));
         Layout read = new Layout(
-                form.isPresent() && form.get().ownKey().isEmpty() && !form.get().breaksTies() ? Shape.NOTHING : in.keys(),
+                form.isPresent() && form.get().ownKey().isEmpty() && !form.get().breaksTies()
+                        ? Shape.NOTHING
+                        : in.keys(),
                 form.isEmpty() ? Shape.NOTHING : Argument.readBy(form.get().readers(), in.values()));
         RowGetter keys = read.keys().getter();
         RowGetter values = read.values().getter();

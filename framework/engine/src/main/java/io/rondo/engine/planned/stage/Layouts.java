@@ -85,20 +85,27 @@ public final class Layouts {
     private boolean takesUntouchedRows(Step step) {
         Step before = plan.input(step, 0);
         Class<?> type = before.types().valueClass();
-        long takers = plan.steps().stream().filter(other -> other.inputs().contains(before.id())).count();
+        long takers = plan.steps().stream()
+                .filter(other -> other.inputs().contains(before.id()))
+                .count();
         boolean untouched = takers == 1
                 && step.lookups().isEmpty()
                 && (before.action() instanceof Action.Read read
                         ? plan.inputs().get(read.input()).makesFreshRows()
                         : before.form() instanceof Form.Filter
-                                && Shape.of(type).with(NeededComponents.readBy(before.functions().getFirst(), 0, type)).isImmutable()
+                                && Shape.of(type)
+                                        .with(NeededComponents.readBy(
+                                                before.functions().getFirst(), 0, type))
+                                        .isImmutable()
                                 && takesUntouchedRows(before));
         copying.set(before.id(), untouched);
         return untouched;
     }
 
     private boolean fitsBatches(Step step, Layout layout) {
-        return (layout.isImmutable() || (copying.get(step.id()) && layout.values().isRecord())) && !takingObjects.get(step.id());
+        return (layout.isImmutable()
+                        || (copying.get(step.id()) && layout.values().isRecord()))
+                && !takingObjects.get(step.id());
     }
 
     private boolean leavesFreshBeans(Step step) {

@@ -1,7 +1,7 @@
 package io.rondo.engine.recorded.aggregate;
 
-import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.distinctcount.HyperLogLog;
+import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;

@@ -33,8 +33,10 @@ record PrimitiveExtreme(long rank, int nanos, long result, boolean isNull) {
                 PrimitiveExtreme.class,
                 one -> of((Extreme) one),
                 (left, right) -> {
-                    int order = left.rank != right.rank ? Long.compare(right.rank, left.rank) : right.nanos - left.nanos;
-                    boolean replaces = (order == 0 ? ties.compare(right.boxed(box), left.boxed(box)) : sign * order) < 0;
+                    int order =
+                            left.rank != right.rank ? Long.compare(right.rank, left.rank) : right.nanos - left.nanos;
+                    boolean replaces =
+                            (order == 0 ? ties.compare(right.boxed(box), left.boxed(box)) : sign * order) < 0;
                     return new PrimitiveExtreme(
                             replaces ? right.rank : left.rank,
                             replaces ? right.nanos : left.nanos,
@@ -60,7 +62,8 @@ record PrimitiveExtreme(long rank, int nanos, long result, boolean isNull) {
         } else {
             rank = one.rank() instanceof LocalDate day ? day.toEpochDay() : ((Number) one.rank()).longValue();
         }
-        return new PrimitiveExtreme(rank, nanos, one.result() == null ? 0 : Column.number(one.result()), one.result() == null);
+        return new PrimitiveExtreme(
+                rank, nanos, one.result() == null ? 0 : Column.number(one.result()), one.result() == null);
     }
 
     private Object boxed(Class<?> box) {

@@ -1,6 +1,5 @@
 package io.rondo.engine.recorded.aggregate;
 
-import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.api.Aggregate;
 import io.rondo.api.Combiner;
 import io.rondo.api.Function1;
@@ -13,6 +12,7 @@ import io.rondo.engine.data.codec.Orders;
 import io.rondo.engine.data.codec.ResultTypes;
 import io.rondo.engine.data.loop.ColumnFold;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.plan.bytes.ByteOutput;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;

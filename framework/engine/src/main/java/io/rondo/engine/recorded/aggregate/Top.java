@@ -1,6 +1,5 @@
 package io.rondo.engine.recorded.aggregate;
 
-import java.util.Arrays;
 import io.rondo.api.Emitter;
 import io.rondo.api.Function1;
 import io.rondo.api.Function2;
@@ -17,6 +16,7 @@ import io.rondo.engine.data.loop.Shape;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
