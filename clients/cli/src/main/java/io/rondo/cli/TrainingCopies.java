@@ -21,7 +21,7 @@ final class TrainingCopies {
 
     /** Returns whether all have succeeded. */
     static boolean run(Path directory) throws IOException {
-        write(directory.resolve(FILES.getFirst()));
+        write(directory.resolve(FILES.get(0)));
         boolean succeeded = true;
         for (int i = 1; i < FILES.size(); i++) {
             String[] words = {"-D", "rondo.cluster=", directory + "/" + FILES.get(i - 1), directory + "/" + FILES.get(i)

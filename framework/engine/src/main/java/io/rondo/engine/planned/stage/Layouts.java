@@ -95,7 +95,7 @@ public final class Layouts {
                         : before.form() instanceof Form.Filter
                                 && Shape.of(type)
                                         .with(NeededComponents.readBy(
-                                                before.functions().getFirst(), 0, type))
+                                                before.functions().get(0), 0, type))
                                         .isImmutable()
                                 && takesUntouchedRows(before));
         copying.set(before.id(), untouched);
