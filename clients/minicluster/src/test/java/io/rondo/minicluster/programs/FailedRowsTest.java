@@ -57,6 +57,10 @@ class FailedRowsTest {
                 }
                 case "numbered" ->
                     plan.read(Csv.rows(in, Row.class)).sortedBy(Row::text).rowNumber((row, number) -> checked(row));
+                case "numbered-by-id" ->
+                    plan.read(Csv.rows(in, Row.class))
+                            .sortedBy(Row::text)
+                            .rowNumber((row, number) -> checked(new Row(row.id, "")));
                 case "ranked" ->
                     plan.read(Csv.rows(in, Row.class))
                             .groupBy(row -> row.id % 2)
@@ -144,6 +148,13 @@ class FailedRowsTest {
         assertEquals(
                 "the row Row[id=2500, text=t2500]",
                 failure(cluster, kind, input("a.csv")).where());
+    }
+
+    @Test
+    void aNumberedRowShowsOnlyWhatHasTravelled(MiniCluster cluster) throws Exception {
+        assertEquals(
+                "the row Row[id=2500, …] with the number N",
+                failure(cluster, "numbered-by-id", input("a.csv")).where().replaceFirst("\\d+$", "N"));
     }
 
     @Test

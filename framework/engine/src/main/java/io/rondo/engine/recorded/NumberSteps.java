@@ -28,7 +28,7 @@ final class NumberSteps {
     private static final DataType COUNT = DataType.of(Long.class);
 
     /** The key of a record while it waits. */
-    private record Placed<K>(K key, int task, long number) {}
+    record Placed<K>(K key, int task, long number) {}
 
     private NumberSteps() {}
 
@@ -48,13 +48,7 @@ final class NumberSteps {
         Lookup<Integer, Long> before = recordsBefore(ordered);
         DataType placed = new DataType(Placed.class, List.of(flow.keyType()));
         Action numbering = new Action.Each(
-                () -> (key, value, out) -> {
-                    Placed<?> place = (Placed<?>) key;
-                    long number = before.get(place.task) + place.number;
-                    out.emit(place.key, FailedAt.call(result, value, number));
-                },
-                Code.CHANGES_KEYS,
-                new Form.Numbering(input, result));
+                () -> new NumberingMapper(before, result), Code.CHANGES_KEYS, new Form.Numbering(input, result));
         return ordered.then(
                         VERB,
                         new Action.Each(Placing::new, Code.CHANGES_KEYS, new Form.Blind(true)),

@@ -93,10 +93,9 @@ class AttemptWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judge {
 
     /** The writer for a table without partitions. */
     static <R> AttemptWriter<R> of(TableTarget target, Table table, Attempt attempt, UnaryOperator<Exception> worded) {
-        return target.columnsOf(table)
-                .componentsAsStored(target.row())
-                .filter(any -> target.upsert().isEmpty()
-                        && attempt.valueType() == target.row().javaClass())
+        return Optional.of(target.row())
+                .filter(row -> target.upsert().isEmpty() && attempt.valueType() == row.javaClass())
+                .flatMap(target.columnsOf(table)::componentsAsStored)
                 .<AttemptWriter<R>>map(components -> new OfColumns<>(target, table, attempt, worded, components))
                 .orElseGet(() -> new AttemptWriter<>(target, table, attempt, worded));
     }
@@ -285,11 +284,16 @@ class AttemptWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judge {
                     good = beforeNull(stored[i], rows, good);
                 }
             }
-            if (good > 0) {
+            for (int done = 0, part; done < good; done += part) {
                 if (super.file == null) {
                     beginFile();
                 }
-                super.file.write(stored, rows, good);
+                part = Math.min(good - done, super.file.rowsBeforeCheck());
+                try {
+                    super.file.write(stored, done == 0 ? rows : Arrays.copyOfRange(rows, done, done + part), part);
+                } catch (RefusedRow e) {
+                    throw new RefusedRow(done + e.index(), e.problem());
+                }
                 if (super.file.isFull()) {
                     super.finishFile();
                 }

@@ -100,6 +100,14 @@ final class OpenFile implements Closeable {
         rows += count;
     }
 
+    /** How many rows it can take at once without passing the one at which it is full. A row group ends only at certain rows. */
+    int rowsBeforeCheck() {
+        int step = RowGroupWriter.ROWS_BETWEEN_CHECKS;
+        return writer.writtenBytes() + format.groupBytes < format.fileBytes
+                ? Column.BATCH_ROWS
+                : step - (int) (rows % step);
+    }
+
     boolean isFull() {
         return writer.writtenBytes() >= format.fileBytes;
     }

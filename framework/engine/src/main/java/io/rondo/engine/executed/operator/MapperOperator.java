@@ -2,10 +2,12 @@ package io.rondo.engine.executed.operator;
 
 import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
+import io.rondo.engine.planned.analysis.NeededComponents;
 import io.rondo.engine.planned.physical.Layout;
 import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.recorded.Combining;
 import io.rondo.engine.recorded.CounterNames;
+import io.rondo.engine.recorded.NumberingMapper;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.pipe.PipeMapper;
 import io.rondo.engine.recorded.reject.RejectTally;
@@ -27,12 +29,13 @@ class MapperOperator extends ObjectOperator {
 
     static MapperOperator of(OperatorContext context) {
         Action.Each each = context.action(Action.Each.class);
-        return new MapperOperator(
-                context,
-                each.mapper() instanceof Combining step && !step.leftOut()
-                        ? new CombiningMapper(step)
-                        : each.mapper().get(),
-                each.code());
+        Mapper<Object, Object, Object, Object> mapper = each.mapper() instanceof Combining step && !step.leftOut()
+                ? new CombiningMapper(step)
+                : each.mapper().get();
+        if (mapper instanceof NumberingMapper numbering) {
+            numbering.showOnly((function, type) -> NeededComponents.readBy(function, 0, type));
+        }
+        return new MapperOperator(context, mapper, each.code());
     }
 
     static MapperOperator pipe(OperatorContext context) {

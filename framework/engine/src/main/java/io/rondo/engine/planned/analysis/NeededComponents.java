@@ -191,7 +191,7 @@ public final class NeededComponents {
         } else if (form instanceof Form.Unpair) {
             return passedOn(step, type);
         } else if (form instanceof Form.Numbering numbering) {
-            return mapped(step, numbering.result(), 0, type);
+            return type.isRecord() ? readBy(numbering.result(), 0, type) : all(type);
         } else if (form instanceof Form.Blind blind) {
             return blind.passesValues() ? passedOn(step, type) : new BitSet();
         } else if (form instanceof Form.Rejects) {

@@ -29,8 +29,8 @@ import java.util.stream.IntStream;
  * <p>A function may return the same mutable object for every record, so steps with such types take single records. A
  * record is taken apart only if its constructor and accessors have no code of their own, since it is rebuilt for each
  * step. Nor do the steps that {@link ObjectSteps} has found work on batches. A plain bean lies in columns from its reader
- * up to the first step that does more than read it, which gets an object of its own. So does a record with lists or maps, if it is
- * only filtered and written.
+ * up to the first step that does more than read it, which gets an object of its own. So does a record with mutable
+ * components, if its reader gives it only to one output, through filters that read none of them.
  */
 public final class Layouts {
 
@@ -93,6 +93,7 @@ public final class Layouts {
                 && (before.action() instanceof Action.Read read
                         ? plan.inputs().get(read.input()).makesFreshRows()
                         : before.form() instanceof Form.Filter
+                                && !takingObjects.get(before.id())
                                 && Shape.of(type)
                                         .with(NeededComponents.readBy(
                                                 before.functions().get(0), 0, type))

@@ -19,7 +19,7 @@ import java.util.List;
  */
 public final class RowGroupWriter implements RowEncoding.Rows {
     /** Few, since a row may be of any size. */
-    private static final int ROWS_BETWEEN_CHECKS = 16;
+    public static final int ROWS_BETWEEN_CHECKS = 16;
     /** Rows that compress to almost nothing would else make one group, which can be neither split nor skipped. */
     private static final int MAX_GROUP_ROWS = 1 << 20;
 
