@@ -167,6 +167,12 @@ class WarmCommandsTest {
                                 "a closed pipe",
                                 "seq 500000 >long; $fs -put -f long /long; $fs -cat /long | head -1; exit ${PIPESTATUS[0]}",
                                 "code 1"),
+                        new Row(
+                                "a copy that is stopped",
+                                "mkdir -p many; (cd many; seq 3000 | xargs touch); $fs -put many /many 2>/dev/null &"
+                                        + " until $fs -test -e /many; do :; done; kill $! 2>/dev/null; wait $!;"
+                                        + " echo left $($fs -ls /many | grep -c COPYING); $fs -rm -r -skipTrash /many",
+                                "left 0\n"),
                         new Row("results apart", "$submit --json nothing.jar 2>/dev/null", "\"exitCode\":2"),
                         new Row("an error", "$jobs show j9-9", "code 2"),
                         new Row("System.exit", "$probe exit", "called System.exit"),

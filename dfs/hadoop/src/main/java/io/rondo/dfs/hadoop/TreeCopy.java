@@ -30,6 +30,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.LocalFileSystem;
 import org.apache.hadoop.fs.Path;
@@ -37,6 +39,7 @@ import org.apache.hadoop.fs.PathIOException;
 import org.apache.hadoop.fs.PathIsNotDirectoryException;
 import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.fs.shell.PathData;
+import org.apache.hadoop.util.ShutdownHookManager;
 
 /**
  * Copies files and directories on several threads. The store lists directories, makes them and takes small files in {@link
@@ -50,6 +53,9 @@ final class TreeCopy {
 
     /** Beyond this, a thread does the work that it finds itself. That bounds the listed entries in memory. */
     private static final int MAX_WAITING_TASKS = 64;
+
+    /** How long an exit waits for a store that does not answer. */
+    private static final int SECONDS_FOR_LAST_BATCHES = 10;
 
     private final CopyCommand command;
     private final Options options;
@@ -70,6 +76,9 @@ final class TreeCopy {
 
     /** Directories get their attributes last, children first: a new entry changes a time, and a mode may forbid one. */
     private final Queue<TreeEntry> awaitingAttributes = new ConcurrentLinkedQueue<>();
+
+    /** Each batch holds the shared lock while it has unfinished files in the store. */
+    private final ReadWriteLock batchesUnderWay = new ReentrantReadWriteLock();
 
     /** Why no more work is begun; null while the copy goes on. */
     private final AtomicReference<Throwable> end = new AtomicReference<>();
@@ -123,8 +132,16 @@ final class TreeCopy {
 
     /** Returns the failures in the order of the entries, when all threads have ended. */
     List<IOException> run(List<PathData> arguments) {
+        Runnable atExit = this::finishBatches;
+        ShutdownHookManager hooks = ShutdownHookManager.get();
+        hooks.addShutdownHook(atExit, FileSystem.SHUTDOWN_HOOK_PRIORITY + 1);
         submit(() -> begin(arguments));
         awaitEnd();
+        try {
+            hooks.removeShutdownHook(atExit);
+        } catch (IllegalStateException exiting) {
+            // The hook has ended the copy.
+        }
         List<TreeEntry> directories = new ArrayList<>(awaitingAttributes);
         directories.sort(TreeEntry.ORDER.reversed());
         directories.forEach(entry -> attempt(entry, () -> command.copyAttributes(entry.from(), entry.to())));
@@ -138,6 +155,18 @@ final class TreeCopy {
             all.add(e);
         }
         return all;
+    }
+
+    /** After Ctrl-C no batch begins, and those under way get their names. Hadoop removes the unfinished files that it copies itself. */
+    private void finishBatches() {
+        end.compareAndSet(null, new InterruptedIOException("Interrupted"));
+        try {
+            if (batchesUnderWay.writeLock().tryLock(SECONDS_FOR_LAST_BATCHES, TimeUnit.SECONDS)) {
+                batchesUnderWay.writeLock().unlock();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** An interrupt ends the copy, and is kept. */
@@ -367,10 +396,18 @@ final class TreeCopy {
             Optional<byte[]> bytes = free.get(copies.size()) ? read(file) : Optional.empty();
             copies.add(bytes.map(all -> new Batches.SmallFile(file.path, file.path + LocalFiles.COPYING, all)));
         }
-        batches.write(
-                copies.stream().flatMap(Optional::stream).toList(),
-                options.overwrite(),
-                rondo.applyUmask(null, FsPermission.getFileDefault()));
+        batchesUnderWay.readLock().lock();
+        try {
+            if (end.get() != null) {
+                return;
+            }
+            batches.write(
+                    copies.stream().flatMap(Optional::stream).toList(),
+                    options.overwrite(),
+                    rondo.applyUmask(null, FsPermission.getFileDefault()));
+        } finally {
+            batchesUnderWay.readLock().unlock();
+        }
         for (int i = 0; i < files.size(); i++) {
             TreeEntry file = files.get(i);
             if (copies.get(i).filter(Batches.SmallFile::isWritten).isEmpty()) {
