@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
 import java.util.Comparator;
 import java.util.Set;
 
@@ -55,7 +56,7 @@ record PrimitiveExtreme(long rank, int nanos, long result, boolean isNull) {
             rank = bits < 0 ? bits ^ Long.MAX_VALUE : bits;
         } else if (one.rank() instanceof LocalDateTime time) {
             rank = time.toEpochSecond(ZoneOffset.UTC);
-            nanos = time.toLocalTime().getNano();
+            nanos = time.get(ChronoField.NANO_OF_SECOND);
         } else if (one.rank() instanceof Instant time) {
             rank = time.getEpochSecond();
             nanos = time.getNano();
