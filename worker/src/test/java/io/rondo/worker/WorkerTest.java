@@ -24,6 +24,7 @@ import io.rondo.engine.planned.job.ReducerCount;
 import io.rondo.engine.planned.job.SizeEstimates;
 import io.rondo.engine.planned.job.StatefulSteps;
 import io.rondo.engine.planned.stage.EarlierSizes;
+import io.rondo.engine.planned.stage.EarlyDrops;
 import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.PhysicalPlanner;
@@ -121,8 +122,8 @@ class WorkerTest {
     private void writeJobFile(int maps) {
         List<InputSplit> read = splits.subList(0, maps);
         JobPlan plan = Plans.define(new Count(), List.of("in", "out"));
-        JobSizes sizes =
-                SizeEstimates.of(new StatefulSteps(plan), List.of(read), new ReducerCount(1, 1), 0, 0, List.of());
+        JobSizes sizes = SizeEstimates.of(
+                new StatefulSteps(plan), List.of(read), new ReducerCount(1, 1), 0, 0, List.of(), EarlyDrops.NONE);
         store.put(
                 "/job",
                 Wire.of(JobFile.class)

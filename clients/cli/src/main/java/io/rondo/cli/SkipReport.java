@@ -8,7 +8,9 @@ import io.rondo.engine.data.batch.Ranges;
 import io.rondo.engine.data.batch.SkippingReader;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.analysis.FilterRanges;
+import io.rondo.engine.planned.analysis.NoNulls;
 import io.rondo.engine.planned.io.Passwords;
+import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** What a job's filters spare it of each input of files, for {@code bin/submit --explain}. It reads footers and indexes. */
@@ -38,18 +41,20 @@ record SkipReport(List<Skipped> inputs) {
         }
     }
 
-    static SkipReport of(JobPlan plan, List<InputSplit> splits, Function<String, Storage> storages) {
+    static SkipReport of(StageGraph graph, List<InputSplit> splits, Function<String, Storage> storages) {
+        JobPlan plan = graph.plan();
+        Predicate<NoNulls> isKnown = graph.physical().withoutNulls()::contains;
         List<Skipped> inputs = new ArrayList<>();
         for (int number = 0; number < plan.inputs().size(); number++) {
             InputPlan<?, ?> input = plan.inputs().get(number);
-            Ranges ranges = FilterRanges.of(plan, number);
+            Ranges ranges = FilterRanges.of(plan, number, isKnown);
             if (input.files().isEmpty()
                     || !(input.files().get().format() instanceof RowInput<?> format && format.skips())) {
                 continue;
             }
             String path = Passwords.hiddenIn(String.join(", ", input.paths()));
             if (ranges.isAll()) {
-                FilterRanges.obstacle(plan, number)
+                FilterRanges.obstacle(plan, number, isKnown)
                         .ifPresent(reason -> inputs.add(new Skipped(path, ranges.toString(), 0, 0, reason)));
                 continue;
             }

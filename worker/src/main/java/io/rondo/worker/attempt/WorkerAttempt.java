@@ -156,9 +156,10 @@ final class WorkerAttempt implements AttemptHost {
     }
 
     @Override
-    public List<SegmentSource> fetch(Stage sender, int segment, IntConsumer progress)
+    public List<SegmentSource> fetch(Stage sender, int fromTask, int toTask, int segment, IntConsumer progress)
             throws IOException, InterruptedException {
-        ShuffleReader.Wanted wanted = new ShuffleReader.Wanted(id, numbers.of(sender), sender.tasks(), segment);
+        ShuffleReader.Wanted wanted =
+                new ShuffleReader.Wanted(id, numbers.of(sender), sender.tasks(), segment, fromTask, toTask);
         pass.fetches(true);
         attempt.setWaiting(true);
         try {

@@ -127,7 +127,7 @@ public final class Fetcher implements ShuffleReader {
             this.progress = progress;
             this.locations = known.of(wanted);
             this.segments = new SegmentSource[wanted.tasks()];
-            missing.set(0, wanted.tasks());
+            missing.set(wanted.fromTask(), wanted.toTask());
         }
 
         List<SegmentSource> run() throws IOException, InterruptedException {
@@ -227,7 +227,7 @@ public final class Fetcher implements ShuffleReader {
         }
 
         private void reportProgress() {
-            progress.accept(segments.length - missing.cardinality());
+            progress.accept(wanted.toTask() - wanted.fromTask() - missing.cardinality());
         }
     }
 

@@ -16,8 +16,14 @@ public interface ShuffleReader extends Closeable {
      *
      * @param tasks of the stage
      * @param segment the index of the segment in each task's map output
+     * @param fromTask with {@code toTask}, the range of the tasks whose segments are wanted
      */
-    record Wanted(AttemptId reader, int stage, int tasks, int segment) {}
+    record Wanted(AttemptId reader, int stage, int tasks, int segment, int fromTask, int toTask) {
+        /** Those of all tasks. */
+        public Wanted(AttemptId reader, int stage, int tasks, int segment) {
+            this(reader, stage, tasks, segment, 0, tasks);
+        }
+    }
 
     /**
      * Returns the segments that are not empty, in the order of their tasks; none if the stage was skipped. Blocks until all

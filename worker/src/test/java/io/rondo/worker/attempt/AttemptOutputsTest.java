@@ -19,6 +19,7 @@ import io.rondo.engine.data.storage.BucketStorage.Upload;
 import io.rondo.engine.planned.job.ReducerCount;
 import io.rondo.engine.planned.job.SizeEstimates;
 import io.rondo.engine.planned.job.StatefulSteps;
+import io.rondo.engine.planned.stage.EarlyDrops;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.PhysicalPlanner;
 import io.rondo.engine.recorded.InputSplit;
@@ -101,7 +102,8 @@ class AttemptOutputsTest {
                 new ReducerCount(1, 1),
                 0,
                 0,
-                List.of());
+                List.of(),
+                EarlyDrops.NONE);
         return new AttemptOutputs(
                 new RunningAttempt(new AttemptId("j1-1", StageKind.MAP.stage(), 0, 0), report -> {}),
                 PhysicalPlanner.plan(plan, sizes),

@@ -24,7 +24,7 @@ record StageInput(ShownStage from, ShownStage to, Kind kind, boolean unused, Lis
     enum Kind {
         SHUFFLE("shuffle: each task reads its partition"),
         BROADCAST("broadcast: each task reads all"),
-        CHOICE("waits for the choice of a strategy or of key ranges");
+        CHOICE("waits for the choice of a strategy, of key ranges or of partitions");
 
         final String meaning;
 

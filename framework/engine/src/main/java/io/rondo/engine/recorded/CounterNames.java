@@ -23,6 +23,12 @@ public final class CounterNames {
     /** The counter of the times that a task has filtered its side of a join by the other side's keys. */
     public static final String KEY_FILTERS = "rondo.key-filters";
 
+    /** The rows that were dropped before joins which they would not have outlasted. */
+    public static final String SIEVED_RECORDS = "rondo.sieved-records";
+
+    /** The tasks of a join that have taken a part of a heavy partition. */
+    public static final String SPLIT_PARTITION_TASKS = "rondo.split-partition-tasks";
+
     /** The counter of the milliseconds for which lent threads have worked. */
     public static final String LENT_MILLIS = "rondo.lent-ms";
 

@@ -10,6 +10,7 @@ import io.rondo.api.Function2;
 import io.rondo.api.Text;
 import io.rondo.engine.planned.physical.Buffers;
 import io.rondo.engine.planned.physical.OperatorKind;
+import io.rondo.engine.planned.stage.EarlyDrops;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.PhysicalPlanner;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -162,6 +163,8 @@ class AsofJoinTest {
                 Collections.nCopies(job.steps().size(), new JobSizes.StepSize(1, 1, List.of())),
                 new Buffers(0, 0, 1),
                 List.of(),
+                Set.of(),
+                EarlyDrops.NONE,
                 Set.of());
         assertTrue(PhysicalPlanner.plan(job, sizes).physical().nodes().stream()
                 .anyMatch(node -> node.operator() == OperatorKind.ASOF_JOIN));

@@ -9,6 +9,7 @@ import io.rondo.worker.shuffle.FetchedSegments;
 import io.rondo.worker.shuffle.ShuffleReader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,14 +47,18 @@ final class BlockReader implements ShuffleReader {
             return List.of();
         }
         Map<Integer, FetchedSegments.Room> segments = new TreeMap<>();
+        BitSet senders = new BitSet();
         while (blocks.get().hasNext()) {
             Block block = Block.WIRE.decode(blocks.get().next()._2());
-            segments.computeIfAbsent(block.task(), task -> store.allocate(block.segmentLength()))
-                    .put(block.offset(), block.bytes(), 0, block.bytes().length);
+            senders.set(block.task());
+            if (block.task() >= wanted.fromTask() && block.task() < wanted.toTask()) {
+                segments.computeIfAbsent(block.task(), task -> store.allocate(block.segmentLength()))
+                        .put(block.offset(), block.bytes(), 0, block.bytes().length);
+            }
             progress.accept(segments.size());
         }
 
-        counts.accept(new SegmentCounts.Received(wanted.stage(), wanted.segment(), segments.size()));
+        counts.accept(new SegmentCounts.Received(wanted.stage(), wanted.segment(), senders.cardinality()));
         return List.copyOf(segments.values());
     }
 

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -43,6 +44,13 @@ public record Ranges(List<List<Limit>> alternatives) {
         }
     }
 
+    /** A bound to which the texts with this part are equal. All others are greater. */
+    public record Match(String part, boolean atEnd) {
+        boolean isIn(String text) {
+            return atEnd ? text.endsWith(part) : text.contains(part);
+        }
+    }
+
     /**
      * The outcomes that a component may have when it is compared with a bound.
      *
@@ -51,6 +59,11 @@ public record Ranges(List<List<Limit>> alternatives) {
      *     time is compared with a number by its year, with a month by its month, and a time with a date by its day.
      */
     public record Limit(int component, String shown, Object bound, int outcomes) {
+        /** @param value of the component's class, or null */
+        public boolean holdsFor(Object value) {
+            return (outcomes & (value == null ? NULL : bound == null ? NOT_NULL : outcome(value))) != 0;
+        }
+
         boolean mayHoldIn(Span span) {
             return (outcomes & span.kinds & possible(span.min, span.max)) != 0;
         }
@@ -74,6 +87,7 @@ public record Ranges(List<List<Limit>> alternatives) {
             // Only against ASCII do all texts compare as their bytes do.
             if (bound == null
                     || min == null
+                    || (bound instanceof Match && !min.equals(max))
                     || (bound instanceof String text
                             && !min.equals(max)
                             && text.chars().anyMatch(c -> c > 127))) {
@@ -90,6 +104,9 @@ public record Ranges(List<List<Limit>> alternatives) {
 
         @SuppressWarnings("unchecked")
         private int outcome(Object stored) {
+            if (bound instanceof Match match) {
+                return match.isIn((String) stored) ? EQUAL : GREATER;
+            }
             Object value = stored instanceof Boolean flag ? (Object) (flag ? 1 : 0) : stored;
             if (value instanceof LocalDateTime time && !(bound instanceof LocalDateTime)) {
                 value = time.toLocalDate();
@@ -113,6 +130,12 @@ public record Ranges(List<List<Limit>> alternatives) {
         public String toString() {
             if (bound == null) {
                 return shown + (outcomes == NULL ? " is null" : " is not null");
+            }
+            if (bound instanceof Match match && ((outcomes & EQUAL) == 0) != ((outcomes & GREATER) == 0)) {
+                String verb = (outcomes & EQUAL) == 0
+                        ? (match.atEnd ? " does not end with " : " does not contain ")
+                        : match.atEnd ? " ends with " : " contains ";
+                return shown + verb + '"' + match.part + '"';
             }
             String symbol = List.of("", "<", "=", "<=", ">", "<>", ">=", "").get(outcomes & (LESS | EQUAL | GREATER));
             String text = shown + " " + symbol + " " + (bound instanceof String ? "\"" + bound + "\"" : bound);
@@ -157,6 +180,20 @@ public record Ranges(List<List<Limit>> alternatives) {
     /** Whether no row is ruled out. */
     public boolean isAll() {
         return alternatives.contains(List.of());
+    }
+
+    /** The positions of the components that have limits. */
+    public BitSet components() {
+        BitSet all = new BitSet();
+        alternatives.forEach(limits -> limits.forEach(limit -> all.set(limit.component)));
+        return all;
+    }
+
+    /** Whether a row lies in the ranges. */
+    public boolean holdFor(IntFunction<Object> components) {
+        return alternatives.stream()
+                .anyMatch(
+                        limits -> limits.stream().allMatch(limit -> limit.holdsFor(components.apply(limit.component))));
     }
 
     /** False only if none of some rows lies in the ranges. */

@@ -21,13 +21,14 @@ import java.util.function.IntConsumer;
  */
 public interface AttemptHost {
     /**
-     * One segment of each of a stage's tasks, in their order, or none if the stage was skipped. Blocks until all are
+     * One segment of each of a range of a stage's tasks, in their order, or none if the stage was skipped. Blocks until all are
      * there.
      *
      * @param segment its index in each task's map output
      * @param progress is given the number of segments so far
      */
-    List<SegmentSource> fetch(Stage sender, int segment, IntConsumer progress) throws IOException, InterruptedException;
+    List<SegmentSource> fetch(Stage sender, int fromTask, int toTask, int segment, IntConsumer progress)
+            throws IOException, InterruptedException;
 
     /** The choice of a planning stage that is done. */
     byte[] choice(Stage planning);

@@ -9,9 +9,11 @@ import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.shuffle.Partition;
 import io.rondo.engine.executed.shuffle.PartitionRecords;
+import io.rondo.engine.planned.physical.Shares;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
+import io.rondo.engine.recorded.CounterNames;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +27,7 @@ final class ShuffleInputs implements AutoCloseable {
     private final StageGraph graph;
     private final AttemptHost host;
     private final Turn turn;
+    private final Stage stage;
     private final List<Partition> opened = new ArrayList<>();
     /** The tasks of the stages that the attempt's stage reads. */
     private final int senders;
@@ -33,6 +36,7 @@ final class ShuffleInputs implements AutoCloseable {
 
     ShuffleInputs(TaskAttempt task, StageGraph graph, Stage stage, AttemptHost host, Turn turn) {
         this.turn = turn;
+        this.stage = stage;
         this.task = task;
         this.attempt = task.attempt();
         this.graph = graph;
@@ -42,13 +46,21 @@ final class ShuffleInputs implements AutoCloseable {
                 .sum();
     }
 
-    /** The segments of the attempt's partition, in the order of their stages and tasks. Blocks until all are there. */
+    /** The segments of the attempt's partition, or of its {@linkplain Shares share}, in the order of their stages and tasks. Blocks until all are there. */
     List<SegmentSource> partition(Shuffle shuffle) throws IOException, InterruptedException {
         boolean hadTurn = turn.giveUp(); // a sender may be waiting for it
         List<SegmentSource> sources = new ArrayList<>();
+        List<Shares.Part> parts = graph.shares(stage, host::choice)
+                .map(shares -> shares.partsOf(task.index(), shuffle))
+                .orElse(List.of(Shares.Part.whole(task.index())));
         for (Stage sender : graph.senders(shuffle)) {
-            sources.addAll(fetch(sender, shuffle, task.index(), more -> reportFetched(fetched + more)));
+            for (Shares.Part part : parts) {
+                sources.addAll(fetch(sender, shuffle, part, more -> reportFetched(fetched + more / parts.size())));
+            }
             fetched += sender.tasks();
+        }
+        if (!parts.stream().allMatch(Shares.Part::isWhole)) {
+            task.count(CounterNames.SPLIT_PARTITION_TASKS, 1);
         }
         if (hadTurn) {
             turn.take();
@@ -56,10 +68,17 @@ final class ShuffleInputs implements AutoCloseable {
         return sources;
     }
 
-    private List<SegmentSource> fetch(Stage sender, Shuffle shuffle, int partition, IntConsumer progress)
+    private List<SegmentSource> fetch(Stage sender, Shuffle shuffle, Shares.Part part, IntConsumer progress)
             throws IOException, InterruptedException {
+        int first = graph.sendersBefore(sender, shuffle);
+        int from = Math.max(0, part.fromSender() - first);
+        int to = Math.min(sender.tasks(), part.toSender() - first);
+        if (from >= to) {
+            return List.of();
+        }
         Work before = attempt.timer().switchTo(Work.FETCHING);
-        List<SegmentSource> sources = host.fetch(sender, sender.firstSegment(shuffle) + partition, progress);
+        List<SegmentSource> sources =
+                host.fetch(sender, from, to, sender.firstSegment(shuffle) + part.partition(), progress);
         for (SegmentSource source : sources) {
             if (source.spilled()) {
                 attempt.timer().spilled(source.length());
@@ -120,7 +139,7 @@ final class ShuffleInputs implements AutoCloseable {
         List<SegmentSource> sources = new ArrayList<>();
         for (Stage sender : graph.senders(shuffle)) {
             for (int partition = 0; partition < shuffle.partitions(); partition++) {
-                sources.addAll(fetch(sender, shuffle, partition, more -> reportFetched(fetched)));
+                sources.addAll(fetch(sender, shuffle, Shares.Part.whole(partition), more -> reportFetched(fetched)));
             }
         }
         return sources;

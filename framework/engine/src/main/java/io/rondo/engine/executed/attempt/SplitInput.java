@@ -14,13 +14,15 @@ import io.rondo.engine.executed.operator.BatchSource;
 import io.rondo.engine.executed.operator.SourceOperator;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.planned.analysis.FilterRanges;
+import io.rondo.engine.planned.analysis.NoNulls;
+import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.InputPlan;
-import io.rondo.engine.recorded.graph.JobPlan;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -30,6 +32,7 @@ final class SplitInput implements TaskInput {
     private final AttemptState attempt;
     private final SplitReader reader;
     private final int inputNumber;
+    private final List<NoNulls> withoutNulls;
     private final boolean overwritesViews;
     private final SplitProgress progress;
 
@@ -42,8 +45,9 @@ final class SplitInput implements TaskInput {
     private long records;
     private long files;
 
-    SplitInput(TaskAttempt task, JobPlan plan, InputSplit split, Function<String, Storage> storages) {
-        InputPlan<?, ?> input = plan.inputs().get(split.input());
+    SplitInput(TaskAttempt task, StageGraph graph, InputSplit split, Function<String, Storage> storages) {
+        InputPlan<?, ?> input = graph.plan().inputs().get(split.input());
+        this.withoutNulls = graph.physical().withoutNulls();
         this.task = task;
         this.attempt = task.attempt();
         this.reader = SplitReader.of(task.passesViews() ? input.asViews().orElseThrow() : input, split, slice -> {
@@ -87,7 +91,7 @@ final class SplitInput implements TaskInput {
         attempt.estimatesBy(progress::estimate);
         try (reader) {
             // Only now, since making a mapper may have filled what a filter reads.
-            reader.skipOutside(FilterRanges.of(task.plan(), inputNumber));
+            reader.skipOutside(FilterRanges.of(task.plan(), inputNumber, withoutNulls::contains));
             if (first.batches().isPresent()) {
                 feedBatches(first);
             }

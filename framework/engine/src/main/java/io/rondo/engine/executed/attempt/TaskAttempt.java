@@ -217,7 +217,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
                     ? new RawPartitionInput(this, shuffle, shuffles)
                     : new PartitionInput(this, shuffle, head.operator(), shuffles);
         }
-        return new SplitInput(this, graph.plan(), split(), job.storages());
+        return new SplitInput(this, graph, split(), job.storages());
     }
 
     private InputSplit split() {

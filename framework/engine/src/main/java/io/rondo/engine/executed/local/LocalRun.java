@@ -258,8 +258,10 @@ final class LocalRun implements AutoCloseable {
         }
 
         @Override
-        public List<SegmentSource> fetch(Stage sender, int segment, IntConsumer progress) {
+        public List<SegmentSource> fetch(Stage sender, int fromTask, int toTask, int segment, IntConsumer progress) {
             return mapOutputs.getOrDefault(sender.index(), List.of()).stream()
+                    .limit(toTask)
+                    .skip(fromTask)
                     .map(output -> output.segments().get(segment).source())
                     .toList();
         }

@@ -16,8 +16,7 @@ import java.io.IOException;
 import java.util.BitSet;
 
 /**
- * Joins two sides that were both sent in chunks. It is given those of the left side, and makes a table of the right
- * side's bucket for them.
+ * Joins two sides that were both sent in chunks. It is given those of one side and reads those of the other, and makes a table of each of the right side's buckets.
  *
  * <p>If that bucket is too large, both sides are cut into smaller ones in scratch files (a Grace hash join). Where that
  * does not help, since one key has too many rows, the right side is loaded in pieces, and the left one is read once for
@@ -25,56 +24,80 @@ import java.util.BitSet;
  */
 final class BucketJoin extends ChunkReceiver {
     private final JoinType type;
+    private final boolean isGivenRight;
     private final long maxBytes;
-    private final Partition rightBuckets;
+    private final Partition others;
     private final Side left;
     private final Side right;
     private final KeyOrigins origins;
     private final JoinProbe probe;
     private final Bucket bucket = new Bucket(1);
 
-    /** The next chunk of the right side, or null. */
-    private ByteView nextRight;
+    /** The next chunk of the side that it reads, or null. */
+    private ByteView nextOther;
+
+    private int present;
 
     BucketJoin(
             Action.Join join,
             JoinLayout layout,
+            boolean isGivenRight,
             long maxBytes,
             BatchHost host,
-            Partition rightBuckets,
+            Partition others,
             BatchOperator next)
             throws IOException {
         super(host);
         this.type = join.type();
+        this.isGivenRight = isGivenRight;
         this.maxBytes = maxBytes;
-        this.rightBuckets = rightBuckets;
+        this.others = others;
         this.left = new Side(layout.left());
         this.right = new Side(layout.right());
         this.origins = new KeyOrigins(layout.left().keys());
         this.probe = new JoinProbe(join, layout, host, next);
-        this.nextRight = rightBuckets.nextChunk();
+        this.nextOther = others.nextChunk();
         host.reserve(maxBytes);
     }
 
     @Override
     void begin(int number) throws Exception {
-        for (; nextRight != null && rightBuckets.bucket() <= number; nextRight = rightBuckets.nextChunk()) {
-            if (rightBuckets.bucket() == number) {
-                bucket.addRight(nextRight);
-            }
+        present = number;
+        if (!isGivenRight) {
+            readOthers();
+            bucket.endRight();
         }
-        bucket.endRight();
     }
 
     @Override
     void add(ByteView chunk) throws Exception {
-
-        bucket.addLeft(chunk);
+        add(chunk, isGivenRight);
     }
 
     @Override
     void end() throws Exception {
+        if (isGivenRight) {
+            bucket.endRight();
+            readOthers();
+        }
         bucket.endLeft();
+    }
+
+    private void readOthers() throws Exception {
+        for (; nextOther != null && others.bucket() <= present; nextOther = others.nextChunk()) {
+            if (others.bucket() == present) {
+                add(nextOther, !isGivenRight);
+                host.cursor().leave();
+            }
+        }
+    }
+
+    private void add(ByteView chunk, boolean ofRight) throws Exception {
+        if (ofRight) {
+            bucket.addRight(chunk);
+        } else {
+            bucket.addLeft(chunk);
+        }
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.rondo.engine.executed.shuffle.PartitionRecords;
 import io.rondo.engine.executed.table.Chunks;
 import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.JoinTable;
+import io.rondo.engine.executed.table.KeyFilter;
 import io.rondo.engine.executed.table.ParallelWork;
 import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.planned.physical.Layout;
@@ -47,8 +48,27 @@ final class BuildSide {
         return new JoinTable(layout.keys(), layout.values(), rows, type.filters(), work);
     }
 
+    /** A filter of the keys in a shuffle, which has the columns of the node's table. */
+    static KeyFilter keys(OperatorContext context, Shuffle side) throws Exception {
+        Layout layout = context.table();
+        BatchHost host = context.batchHost();
+        KeyFilter.Builder keys = new KeyFilter.Builder(layout.keys());
+        if (side.inChunks()) {
+            readChunks(host.allSegments(side), host, keys::add);
+        } else {
+            readRecords(
+                    layout,
+                    host.allSegments(side),
+                    side.format(context.plan()),
+                    host,
+                    batch -> keys.add(batch.joinKeys(layout.keys()), batch.rows(), batch.count()));
+        }
+        return keys.build();
+    }
+
     /** Reads the segments of a hashed shuffle. */
-    static void readChunks(List<SegmentSource> segments, BatchHost host, Consumer<ByteView> visitor) throws Exception {
+    private static void readChunks(List<SegmentSource> segments, BatchHost host, Consumer<ByteView> visitor)
+            throws Exception {
         ByteView chunk = new ByteView();
         for (SegmentSource segment : segments) {
             try (SegmentCursor cursor = new SegmentCursor(segment)) {
@@ -86,8 +106,19 @@ final class BuildSide {
     private static ColumnBuffer ofRecords(
             Layout layout, List<SegmentSource> segments, ShuffleFormat format, BatchHost host) throws Exception {
         ColumnBuffer rows = new ColumnBuffer(Schema.of(layout).width(), Column.BATCH_ROWS);
-        Collector collector =
-                new Collector(layout, host, batch -> rows.append(columns(batch, layout), batch.rows(), batch.count()));
+        readRecords(
+                layout,
+                segments,
+                format,
+                host,
+                batch -> rows.append(columns(batch, layout), batch.rows(), batch.count()));
+        return rows;
+    }
+
+    private static void readRecords(
+            Layout layout, List<SegmentSource> segments, ShuffleFormat format, BatchHost host, BatchOperator taker)
+            throws Exception {
+        Collector collector = new Collector(layout, host, taker);
         Emitter<Object, Object> out = collector.input();
 
         ByteInput in = new ByteInput();
@@ -96,7 +127,6 @@ final class BuildSide {
             out.emit(decoded, format.values().read(in.reset(value.bytes, value.offset, value.length)));
         });
         collector.flush();
-        return rows;
     }
 
     /** Measures what records would take in such a table. It stops when they are too many for one. */

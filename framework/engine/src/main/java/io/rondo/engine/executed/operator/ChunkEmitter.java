@@ -30,6 +30,9 @@ final class ChunkEmitter {
         this.schema = schema;
         this.chunks = new Chunks(schema);
         this.scatter = Scatter.ofShuffle(keys, schema, buckets);
+        if (shuffle.spreadsNulls()) {
+            scatter.spreadNullKeys();
+        }
         this.out = out;
         this.waiting = new ColumnBuffer(schema.width(), Column.BATCH_ROWS);
         this.maxRows = ROWS_PER_BUCKET * buckets;

@@ -6,6 +6,7 @@ import io.rondo.engine.executed.table.KeyFilter;
 import io.rondo.engine.planned.physical.JoinLayout;
 import io.rondo.engine.planned.physical.JoinStrategy;
 import io.rondo.engine.planned.physical.PlanNode;
+import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JoinType;
@@ -28,10 +29,12 @@ final class JoinOperators {
 
     static Operator partition(OperatorContext context, boolean onlyKeys) throws Exception {
         List<ObjectOperator> consumers = context.objectConsumers();
+        Optional<KeyFilter> filter = keyFilter(context);
+        filter.ifPresent(keys -> context.host().count(CounterNames.KEY_FILTERS, 1));
         JoinSender sender = new JoinSender(
                 context.input(),
                 onlyKeys,
-                keyFilter(context),
+                filter,
                 context.batchHost(),
                 context.shuffle(),
                 consumers.get(0).input());
@@ -41,26 +44,28 @@ final class JoinOperators {
         return sender;
     }
 
-    /** The keys of the join's other side, if they filter this one. */
-    private static Optional<KeyFilter> keyFilter(OperatorContext context) throws Exception {
+    /** The keys of a join's other side, if they filter the node's rows. */
+    static Optional<KeyFilter> keyFilter(OperatorContext context) throws Exception {
         PlanNode.FilterKeys filter = context.node().keyFilter().orElse(null);
         if (filter == null || context.task().strategy(filter.planner()) == JoinStrategy.SORT_MERGE) {
             return Optional.empty();
         }
-        context.host().count(CounterNames.KEY_FILTERS, 1);
-        BatchHost host = context.batchHost();
-        return Optional.of(host.shared(context.node().id(), KeyFilter.class, threads -> {
-            KeyFilter.Builder keys = new KeyFilter.Builder(context.table().keys());
-            BuildSide.readChunks(
-                    host.allSegments(context.task().graph().physical().shuffle(filter.shuffle())), host, keys::add);
-            return keys.build();
-        }));
+        Shuffle side = context.task().graph().physical().shuffle(filter.shuffle());
+        return Optional.of(context.batchHost()
+                .shared(context.node().id(), KeyFilter.class, threads -> BuildSide.keys(context, side)));
     }
 
     static Operator bucketJoin(OperatorContext context) throws Exception {
+        OperatorContext.Task task = context.task();
+        boolean swaps = task.graph()
+                .shares(task.stage(), task.host()::choice)
+                .filter(shares -> shares.streamed() == context.shuffle().id())
+                .isPresent();
+        JoinLayout layout = layout(context);
         return new BucketJoin(
-                join(context),
-                layout(context),
+                swaps ? join(context).swapped() : join(context),
+                swaps ? new JoinLayout(layout.right(), layout.left(), layout.result()) : layout,
+                swaps,
                 ChunkReceiver.tableBytes(context),
                 context.batchHost(),
                 context.host().partition(context.shuffle()),

@@ -48,6 +48,8 @@ public final class Operators {
 
             case PARTITION -> JoinOperators.partition(context, false);
             case PARTITION_KEYS -> JoinOperators.partition(context, true);
+            case SIEVE -> Sieves.byRanges(context);
+            case SIEVE_BY_KEYS -> Sieves.byKeys(context);
             case BUCKET_JOIN -> JoinOperators.bucketJoin(context);
             case BROADCAST_JOIN -> JoinOperators.broadcastJoin(context);
             case BROADCAST_JOIN_TO_OBJECTS -> JoinOperators.broadcastJoinToObjects(context);
@@ -61,7 +63,7 @@ public final class Operators {
             case MEASURE ->
                 new BuildSide.Size(context.input(), context.buffers().broadcastLimit(), context.objects());
             case SAMPLE -> new KeySampling(context);
-            case CHOOSE_JOIN, CHOOSE_RANGES -> new Planning(context);
+            case CHOOSE_JOIN, CHOOSE_RANGES, CHOOSE_SHARES -> new Planning(context);
 
             case ENCODE -> Senders.encode(context);
             case SCATTER -> Senders.scatter(context);

@@ -2,8 +2,8 @@ package io.rondo.engine.executed.operator;
 
 import io.rondo.engine.data.shuffle.KeyRanges;
 import io.rondo.engine.planned.physical.JoinStrategy;
-import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.PlanNode;
+import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.stage.JobLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +28,19 @@ final class Planning extends ObjectOperator {
 
     @Override
     public void finish() {
-        boolean ofJoin = context.node().operator() == OperatorKind.CHOOSE_JOIN;
         context.host()
-                .chose(ofJoin ? strategy().encode() : ranges(context.node().partitions()));
+                .chose(
+                        switch (context.node().operator()) {
+                            case CHOOSE_JOIN -> strategy().encode();
+                            case CHOOSE_SHARES ->
+                                SentWeights.divide(
+                                                context,
+                                                samples.stream()
+                                                        .map(KeyRanges.Sample::key)
+                                                        .toList())
+                                        .encode();
+                            default -> ranges(context.node().partitions());
+                        });
     }
 
     /** A total order gets fewer ranges if their boundaries take more than the limit. */
@@ -42,7 +52,7 @@ final class Planning extends ObjectOperator {
     private JoinStrategy strategy() {
         // Each join that may be broadcast has one stage that runs otherwise.
         long joins = context.task().graph().stages().stream()
-                .filter(stage -> stage.planner() != PlanNode.NONE)
+                .filter(stage -> stage.planner() != PlanNode.NONE && stage.kind() == Stage.Kind.REDUCE)
                 .count();
         long heap = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR / Math.max(1, joins);
         double bytes = TableWeight.CONTENT.sum(samples);

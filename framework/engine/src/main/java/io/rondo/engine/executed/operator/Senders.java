@@ -21,11 +21,24 @@ final class Senders {
 
     private Senders() {}
 
+    /** Its consumers, if it has any, are told the weight of each partition. */
     static Operator send(OperatorContext context) {
         Scatter.Buckets buckets = context.host().send(context.shuffle());
+        SentWeights sent = SentWeights.of(context).orElse(null);
+        int ofPartition = context.shuffle().buckets();
         return new ObjectOperator() {
             @Override
+            public void finish() {
+                if (sent != null) {
+                    context.objects().emit(sent.encode(), 0.0);
+                }
+            }
+
+            @Override
             public void emit(Object bucket, Object chunk) {
+                if (sent != null) {
+                    sent.add((Integer) bucket / ofPartition, (ByteView) chunk);
+                }
                 rows += Chunks.recordsOf((ByteView) chunk);
                 try {
                     buckets.add((Integer) bucket, (ByteView) chunk);
@@ -51,6 +64,9 @@ final class Senders {
                 flat,
                 allowed(context),
                 (partition, chunk) -> out.emit(first + partition, chunk));
+        if (shuffle.spreadsNulls()) {
+            sender.spreadNullKeys();
+        }
         task.host().batchHost().reserve(sender.memory());
         return sender;
     }

@@ -37,6 +37,9 @@ public final class RowSender<K, V> implements Emitter<K, V> {
     private int[] partitions = new int[Column.BATCH_ROWS];
     private int size;
 
+    /** The partition of the next null key; {@link #NOT_CHOSEN} if they are keys like any other. */
+    private int ofNull = NOT_CHOSEN;
+
     public RowSender(ShuffleShape<K, V> shape, FlatRows flat, Scatter.Buckets target) {
         this(shape, flat, MAX_BYTES, target);
     }
@@ -64,6 +67,11 @@ public final class RowSender<K, V> implements Emitter<K, V> {
         return new GroupingSender<>(shape, flat, this, blockBytes, account, target);
     }
 
+    /** Deals the single records with a null key to all partitions in turn. */
+    public void spreadNullKeys() {
+        ofNull = 0;
+    }
+
     /** That of the waiting rows, of their arrays' room to grow, and of their chunks. */
     public long memory() {
         return 3 * maxBytes;
@@ -79,6 +87,9 @@ public final class RowSender<K, V> implements Emitter<K, V> {
         records.encode(shape, key, value);
         if (key instanceof RawKey raw) {
             partitions[size] = raw.partition;
+        } else if (key == null && ofNull != NOT_CHOSEN) {
+            partitions[size] = ofNull;
+            ofNull = (ofNull + 1) % shape.partitions();
         } else {
             partitions[size] = shape.partitioner().isPresent() ? records.partition(shape, size) : NOT_CHOSEN;
         }

@@ -71,11 +71,16 @@ public final class KeyFilter {
         public void add(ByteView chunk) {
             keys.clear();
             chunks.decode(chunk, keys);
-            KeyHashes.SHARED.hash(shape, keys.columns, rows, keys.size(), hashes);
-            for (int i = 0; i < keys.size(); i++) {
+            add(keys.columns, rows, keys.size());
+        }
+
+        /** Takes the listed keys of a batch. */
+        public void add(Column[] columns, int[] listed, int count) {
+            KeyHashes.SHARED.hash(shape, columns, listed, count, hashes);
+            for (int i = 0; i < count; i++) {
                 words[(int) hashes[i] & (MAX_WORDS - 1)] |= bitsOf(hashes[i]);
             }
-            added += keys.size();
+            added += count;
         }
 
         /** Laying the upper half of a filter over the lower one gives the filter of half the size. */

@@ -36,6 +36,10 @@ public final class Scatter {
     private final long[] hashes = new long[Column.BATCH_ROWS];
     private final int arrayBytes;
     private long rows;
+
+    /** The bucket of the next null key; negative if they are keys like any other. */
+    private int ofNull = -1;
+
     private int[] bucketOf = {};
     private int[] sorted = {};
 
@@ -60,6 +64,11 @@ public final class Scatter {
         this.buckets = buckets;
         this.function = function;
         this.arrayBytes = schema.arrayBytes();
+    }
+
+    /** Deals the rows with a null key to all buckets in turn. */
+    public void spreadNullKeys() {
+        ofNull = 0;
     }
 
     /** Writes the first {@code size} rows, and keeps their order within a bucket. */
@@ -138,6 +147,13 @@ public final class Scatter {
         function.hash(keys, columns, batch, count, hashes);
         for (int i = 0; i < count; i++) {
             bucketOf[from + i] = (int) ((KeyHashes.mix(hashes[i]) >>> Integer.SIZE) * buckets >>> Integer.SIZE);
+        }
+        Column nulls = ofNull < 0 ? null : keys.nullsAmong(columns);
+        for (int i = 0; nulls != null && i < count; i++) {
+            if (keys.isNull(nulls, batch[i])) {
+                bucketOf[from + i] = ofNull;
+                ofNull = (ofNull + 1) % buckets;
+            }
         }
     }
 

@@ -48,8 +48,9 @@ public final class FormulaTracer implements Walker.PathRules<Term, Void> {
         }
         try {
             Class<?> home = Members.load(function.getClass(), lambda.getCapturingClass());
-            FormulaTracer tracer = new FormulaTracer(new Terms(record, home, () -> false));
-            Walker.eachPath(home, LambdaBody.callOf(lambda), tracer.terms.argumentsOf(lambda), null, tracer);
+            FormulaTracer tracer = new FormulaTracer(new Terms(record, home, () -> false, true));
+            Walker.eachPath(
+                    home, LambdaBody.callOf(lambda), tracer.terms.argumentsOf(lambda, List.of(Term.ROW)), null, tracer);
             return tracer.result instanceof Term.Formula found ? Optional.of(found.formula()) : Optional.empty();
         } catch (RuntimeException | LinkageError unknown) {
             return Optional.empty();

@@ -209,7 +209,8 @@ public final class NeededComponents {
     private BitSet mapped(int step, Object function, int parameter, Class<?> type) {
         FunctionUse use = FunctionUse.of(function, parameter, type);
         if (use.escapes()) {
-            return HeldComponents.of(plan, plan.steps().get(step), function, parameter, type);
+            return new HeldComponents(plan, Subject.of(type))
+                    .ofResult(plan.steps().get(step), function, parameter);
         }
         return or(use.returned() ? passedOn(step, type) : new BitSet(), use.read());
     }
@@ -230,20 +231,28 @@ public final class NeededComponents {
 
     /**
      * Finds the components that a plan needs of a record within another, as of the order in
-     * {@code record Sale(Order order, Customer customer)} after {@code join(customers, Sale::new)}.
+     * {@code record Sale(Order order, Customer customer)} after {@code join(customers, Sale::new)}, however
+     * deep further joins put it.
      */
     private record HeldComponents(JobPlan plan, Subject subject) {
+        private static final int MAX_HOLDERS = 16;
+
         /** What a step needs of an argument that its function puts into its result. All, if the function does more with it. */
-        static BitSet of(JobPlan plan, Step step, Object function, int parameter, Class<?> record) {
+        BitSet ofResult(Step step, Object function, int parameter) {
             Class<?> result = step.types().valueClass();
-            if (result == record || !PlainRecords.isPlain(result) || !PlainRecords.isPlain(record)) {
-                return all(record);
+            if (subject.levelOf(result) >= 0
+                    || subject.holders().size() == MAX_HOLDERS
+                    || !PlainRecords.isPlain(result)
+                    || !PlainRecords.isPlain(subject.record())) {
+                return all(subject.record());
             }
-            FunctionUse use = FunctionUse.of(function, parameter, Subject.wrappedIn(result, record));
-            BitSet needed = use.returned() ? all(record) : use.read();
+            Subject wrapping = subject.wrappedIn(result);
+            FunctionUse use = FunctionUse.of(function, parameter, wrapping);
+            BitSet needed = use.returned() ? all(subject.record()) : use.read();
             for (int place : use.wrapped().stream().toArray()) {
-                Subject held = Subject.heldBy(result, place);
-                needed.or(held.record() == record ? new HeldComponents(plan, held).after(step) : all(record));
+                needed.or(wrapping.heldAt(place)
+                        .map(held -> new HeldComponents(plan, held).after(step))
+                        .orElseGet(() -> all(subject.record())));
             }
             return needed;
         }
@@ -268,7 +277,19 @@ public final class NeededComponents {
             BitSet needed = step.form().keepsValues() ? after(step) : new BitSet();
             for (Form.Reader reader : readers.get()) {
                 FunctionUse use = FunctionUse.of(reader.function(), reader.parameter(), subject);
-                needed.or(use.returned() ? all(subject.record()) : use.read());
+                boolean makesValue = step.action() instanceof Action.Join
+                        || step.form() instanceof Form.MapValue
+                        || step.form() instanceof Form.MapWithKey;
+                if (makesValue && use.escapes()) {
+                    needed.or(ofResult(step, reader.function(), reader.parameter()));
+                } else if (use.returned()) {
+                    boolean passesOn = makesValue
+                            && subject.levelOf(step.types().valueClass())
+                                    == subject.holders().size();
+                    needed.or(passesOn ? or(after(step), use.read()) : all(subject.record()));
+                } else {
+                    needed.or(use.read());
+                }
             }
             return needed;
         }

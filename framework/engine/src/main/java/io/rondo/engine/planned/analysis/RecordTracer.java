@@ -42,17 +42,16 @@ final class RecordTracer {
     private static final int MAX_DEPTH = 16;
     private static final int MAX_METHODS = 1_000;
 
-    private enum Kind {
-        /** It may be the record. */
-        RECORD,
-        /** It may be the {@linkplain Subject#holder holder} of the record. */
-        HOLDER,
+    /** @param level of the {@linkplain Subject#typeAt record or holder} that it may be; negative if it is neither */
+    private record Kind(int level) {
+        static final Kind RECORD = new Kind(0);
         /** It is certainly {@code this}, in a method of an object whose exact class is known. */
-        SELF,
-        OTHER;
+        static final Kind SELF = new Kind(-1);
+
+        static final Kind OTHER = new Kind(-2);
 
         boolean isMarked() {
-            return this == RECORD || this == HOLDER;
+            return level >= 0;
         }
     }
 
@@ -73,6 +72,7 @@ final class RecordTracer {
     /** What a method may return, by the method, the argument with its kind, and the class of its receiver. */
     private final Map<List<Object>, Kind> returning = new HashMap<>();
 
+    private final Set<List<Object>> underWay = new HashSet<>();
     private int depth;
     private boolean hasHandlers;
     private boolean hasIgnored;
@@ -131,7 +131,7 @@ final class RecordTracer {
             read.set(fields.get(call.name)); // an accessor
             return Kind.OTHER;
         }
-        if (onRecord && kind == Kind.RECORD && GeneratedClass.of(record).isPresent()) {
+        if (onRecord && kind.equals(Kind.RECORD) && GeneratedClass.of(record).isPresent()) {
             read.set(askedColumn(call));
             return Kind.OTHER;
         }
@@ -139,7 +139,7 @@ final class RecordTracer {
             wrapped.set(argument - 1);
             return Kind.OTHER;
         }
-        Class<?> exact = kind == Kind.HOLDER ? subject.holder() : record;
+        Class<?> exact = subject.typeAt(kind.level);
         return follow(
                 calls.target(caller, call, onRecord ? exact : receiver), argument, kind, onRecord ? null : receiver);
     }
@@ -148,10 +148,10 @@ final class RecordTracer {
         UnknownCode.require(callee != null && depth < MAX_DEPTH && returning.size() < MAX_METHODS);
         List<Object> key = List.of(callee, argument, kind, receiver == null ? "" : receiver);
         // A recursive call reads nothing that the call under way will not find, and is assumed to return the record.
-        // One that is given the holder could return either.
+        // One that is given a holder could return any level.
         Kind known = returning.putIfAbsent(key, kind);
         if (known != null) {
-            UnknownCode.require(known != Kind.HOLDER);
+            UnknownCode.require(kind.level == 0 || !underWay.contains(key));
             return known;
         }
         List<Kind> arguments = new ArrayList<>(Collections.nCopies(argument + 1, Kind.OTHER));
@@ -160,7 +160,9 @@ final class RecordTracer {
         Marks marks = new Marks(receiver);
         hasHandlers |= !callee.code().tryCatchBlocks.isEmpty();
         depth++;
+        underWay.add(key);
         Walker.toFixedPoint(callee, arguments, marks);
+        underWay.remove(key);
         depth--;
         returning.put(key, marks.returned);
         return marks.returned;
@@ -182,7 +184,7 @@ final class RecordTracer {
     }
 
     private Kind given() {
-        return subject.holder() == null ? Kind.RECORD : Kind.HOLDER;
+        return new Kind(subject.holders().size());
     }
 
     /** An exception that was ignored must not be caught, since its message could then reach a result. */
@@ -245,8 +247,8 @@ final class RecordTracer {
 
         @Override
         public Kind merge(Kind one, Kind other) {
-            UnknownCode.require(one == other || !one.isMarked() || !other.isMarked());
-            return one.isMarked() || one == other ? one : other.isMarked() ? other : Kind.OTHER;
+            UnknownCode.require(one.equals(other) || !one.isMarked() || !other.isMarked());
+            return one.isMarked() || one.equals(other) ? one : other.isMarked() ? other : Kind.OTHER;
         }
 
         @Override
@@ -268,7 +270,8 @@ final class RecordTracer {
                 return Kind.OTHER;
             }
             if (operation.instruction() instanceof MethodInsnNode call) {
-                boolean onSelf = call.getOpcode() != Opcodes.INVOKESTATIC && operation.operand(0) == Kind.SELF;
+                boolean onSelf = call.getOpcode() != Opcodes.INVOKESTATIC
+                        && operation.operand(0).equals(Kind.SELF);
                 return follow(operation.owner(), call, operand, kind, onSelf ? self : null);
             }
             if (operand == 0 && operation.opcode() >= Opcodes.IASTORE && operation.opcode() <= Opcodes.SASTORE) {
@@ -276,7 +279,7 @@ final class RecordTracer {
             }
             switch (operation.opcode()) {
                 case Opcodes.GETFIELD -> {
-                    return readField((FieldInsnNode) operation.instruction());
+                    return readField((FieldInsnNode) operation.instruction(), kind);
                 }
                 case Opcodes.ARETURN -> returned = merge(returned, kind);
                 case Opcodes.CHECKCAST, Opcodes.IFNULL, Opcodes.IFNONNULL, Opcodes.INSTANCEOF -> {}
@@ -304,16 +307,18 @@ final class RecordTracer {
                     .isMarked();
         }
 
-        private Kind readField(FieldInsnNode field) {
+        private Kind readField(FieldInsnNode field, Kind of) {
             if (owners.contains(field.owner)) { // otherwise the value is another object
                 UnknownCode.require(fields.containsKey(field.name));
                 read.set(fields.get(field.name));
             }
-            Class<?> holder = subject.holder();
+            Subject.Holder holder = of.level == 0 ? null : subject.holders().get(of.level - 1);
             return holder != null
-                            && field.owner.equals(Type.getInternalName(holder))
-                            && field.name.equals(holder.getRecordComponents()[subject.place()].getName())
-                    ? Kind.RECORD
+                            && field.owner.equals(Type.getInternalName(holder.type()))
+                            && field.name.equals(holder.type()
+                                    .getRecordComponents()[holder.place()]
+                                    .getName())
+                    ? new Kind(of.level - 1)
                     : Kind.OTHER;
         }
 

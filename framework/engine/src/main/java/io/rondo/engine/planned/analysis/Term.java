@@ -7,8 +7,9 @@ import static io.rondo.engine.data.batch.Ranges.NAN;
 
 import io.rondo.engine.data.batch.DecimalFormula;
 import java.math.BigDecimal;
+import java.util.List;
 
-/** What {@link FilterRanges} or {@link FormulaTracer} knows of a value in a function's code. */
+/** What {@link FunctionPaths} or {@link FormulaTracer} knows of a value in a function's code. */
 sealed interface Term {
     Term ROW = new Row();
 
@@ -20,6 +21,30 @@ sealed interface Term {
 
     /** An object of this class that differs from row to row, and is not null. */
     record Derived(Class<?> type) implements Term {}
+
+    /** A plain record that a function has made. */
+    record Built(Class<?> type, List<Term> components) implements Term {}
+
+    /**
+     * An object on which no limit can be put, as one from the other side of a join.
+     *
+     * @param input the one whose row it is, or a component of that; or {@link #NONE}
+     * @param component its position in that row, or {@link #NONE}
+     */
+    record Foreign(Class<?> type, boolean nullable, int input, int component) implements Term {
+        static final int NONE = -1;
+
+        /** Any value of a type. */
+        static Term of(Class<?> type) {
+            return type.isPrimitive() ? new Unknown() : new Foreign(type, true, NONE, NONE);
+        }
+
+        /** A component of this record. */
+        Term part(int position, Class<?> itsType) {
+            boolean isRow = input != NONE && component == NONE;
+            return isRow && !itsType.isPrimitive() ? new Foreign(itsType, true, input, position) : of(itsType);
+        }
+    }
 
     /** A decimal that so many operations compute. */
     record Formula(DecimalFormula formula, int operations) implements Term {}

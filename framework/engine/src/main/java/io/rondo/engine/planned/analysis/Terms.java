@@ -8,6 +8,7 @@ import static io.rondo.engine.data.batch.Ranges.NOT_NULL;
 import io.rondo.api.Args;
 import io.rondo.engine.data.batch.Ranges;
 import io.rondo.engine.data.bytecode.ClassFile;
+import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.planned.analysis.Term.Component;
 import io.rondo.engine.planned.analysis.Term.Known;
 import io.rondo.engine.planned.analysis.Term.Sign;
@@ -73,46 +74,89 @@ final class Terms {
     /** The methods of the ordered classes that take no argument and never throw. */
     private static final Pattern TOTAL = Pattern.compile(
             "length|is(Empty|Blank|LeapYear|NaN|Finite|Infinite)|trim|strip|to(Lower|Upper)Case"
-                    + "|get(Month|MonthValue|DayOf\\w+|Hour|Minute|Second)|toLocalTime|scale|precision|abs|(int|long|double)Value");
+                    + "|get(Year|Month|MonthValue|DayOf\\w+|Hour|Minute|Second)|toLocalTime|scale|precision|abs|(int|long|double)Value");
 
     private final Class<?> record;
     private final Class<?> initialized;
     private final BooleanSupplier settled;
+    private final boolean readsClock;
     private final CallGraph calls = new CallGraph();
 
     /**
      * @param initialized a class whose initializer has run
      * @param settled whether no step of the job changes a field or a collection that another function can reach
+     * @param readsClock whether the present time may stand for that of all calls
      */
-    Terms(Class<?> record, Class<?> initialized, BooleanSupplier settled) {
+    Terms(Class<?> record, Class<?> initialized, BooleanSupplier settled, boolean readsClock) {
+        this.readsClock = readsClock;
         this.record = record;
         this.initialized = initialized;
         this.settled = settled;
     }
 
-    /** What the body of a lambda is called with: the values that it has captured, and the row. */
-    List<Term> argumentsOf(SerializedLambda lambda) {
-        Type parameter = Type.getArgumentTypes(lambda.getInstantiatedMethodType())[0];
-        UnknownCode.require(lambda.getFunctionalInterfaceMethodName().equals("apply")
-                && Members.load(initialized, parameter.getInternalName()).isAssignableFrom(record));
+    /** What the body of a lambda is called with: the values that it has captured, and the given ones. */
+    List<Term> argumentsOf(SerializedLambda lambda, List<Term> given) {
+        Type[] declared = Type.getArgumentTypes(lambda.getInstantiatedMethodType());
+        UnknownCode.require(
+                lambda.getFunctionalInterfaceMethodName().equals("apply") && declared.length == given.size());
+        for (int i = 0; i < declared.length; i++) {
+            Class<?> type = typeOf(given.get(i));
+            // A value of unknown class has the declared one, as far as the compiler of the program could tell.
+            UnknownCode.require(type == null
+                    || type == Object.class
+                    || Members.load(initialized, declared[i].getInternalName()).isAssignableFrom(type));
+        }
         MethodInsnNode body = LambdaBody.callOf(lambda);
         Type[] parameters = Type.getArgumentTypes(body.desc);
         List<Term> arguments = new ArrayList<>();
+        if (body.name.equals("<init>")) {
+            arguments.add(new Unknown());
+        }
         for (int i = 0, at = body.getOpcode() == Opcodes.INVOKESTATIC ? 0 : -1;
                 i < lambda.getCapturedArgCount();
                 i++, at++) {
             arguments.add(Known.of(lambda.getCapturedArg(i), at < 0 ? "" : parameters[at].getDescriptor()));
         }
-        arguments.add(Term.ROW);
+        arguments.addAll(given);
         return arguments;
+    }
+
+    /** Null for a primitive, and for an object of no class that is known. */
+    private Class<?> typeOf(Term term) {
+        if (term instanceof Term.Built built) {
+            return built.type();
+        } else if (term instanceof Term.Foreign foreign) {
+            return foreign.type();
+        }
+        return term instanceof Term.Row ? record : classOf(term);
+    }
+
+    static boolean isRecordOrForeign(Term term) {
+        return term instanceof Term.Row || term instanceof Term.Built || term instanceof Term.Foreign;
+    }
+
+    /** For a call of the canonical constructor of a plain record. */
+    Term built(Operation<Term> operation) {
+        MethodInsnNode call = (MethodInsnNode) operation.instruction();
+        Class<?> type = Members.load(operation.owner(), call.owner);
+        UnknownCode.require(PlainRecords.isPlain(type)
+                && call.desc.equals(ConstructorUse.callOf(type).desc)
+                && mayInitialize(type));
+        return new Term.Built(
+                type,
+                List.copyOf(operation.operands().subList(1, operation.operands().size())));
     }
 
     /** The method of the program that a call runs. Counters and lookups are not followed, since they change. */
     Callee callee(Operation<Term> operation) {
         MethodInsnNode call = (MethodInsnNode) operation.instruction();
         Term receiver = call.getOpcode() == Opcodes.INVOKESTATIC ? null : operation.operand(0);
-        UnknownCode.require(receiver == null || receiver instanceof Known || receiver instanceof Term.Row);
-        Class<?> exact = receiver instanceof Known known ? known.value().getClass() : receiver == null ? null : record;
+        UnknownCode.require(receiver == null
+                || receiver instanceof Known
+                || receiver instanceof Term.Row
+                || (isRecordOrForeign(receiver) && typeOf(receiver).isRecord()));
+        Class<?> exact =
+                receiver instanceof Known known ? known.value().getClass() : receiver == null ? null : typeOf(receiver);
         Callee callee = calls.target(operation.owner(), call, exact);
         UnknownCode.require(callee != null
                 && KnownClasses.isOfUser(callee.owner())
@@ -138,10 +182,13 @@ final class Terms {
             return new Known(constant.cst);
         } else if (instruction instanceof LdcInsnNode constant && constant.cst instanceof Type type) {
             return new Known(Members.load(owner, type.getInternalName()));
-        } else if (instruction instanceof TypeInsnNode created && created.desc.equals("java/math/BigDecimal")) {
+        } else if (instruction instanceof TypeInsnNode created
+                && (created.desc.equals("java/math/BigDecimal")
+                        || Members.load(owner, created.desc).isRecord())) {
             return new Unknown();
         }
         return switch (opcode) {
+            case Opcodes.ACONST_NULL -> new Known(null);
             case Opcodes.LCONST_0, Opcodes.LCONST_1 -> new Known((long) opcode - Opcodes.LCONST_0);
             case Opcodes.FCONST_0, Opcodes.FCONST_1, Opcodes.FCONST_2 -> new Known((float) opcode - Opcodes.FCONST_0);
             case Opcodes.DCONST_0, Opcodes.DCONST_1 -> new Known((double) opcode - Opcodes.DCONST_0);
@@ -211,14 +258,22 @@ final class Terms {
             return field(owner, (FieldInsnNode) instruction, known.value());
         } else if (opcode == Opcodes.GETFIELD && term instanceof Term.Row) {
             String name = ((FieldInsnNode) instruction).name;
-            return components().stream()
-                    .filter(component -> component.shown().equals(name) && isComparable(component))
-                    .findFirst()
-                    .orElseThrow();
+            Component read = components().get(positionOf(name, record));
+            return isComparable(read) ? read : Term.Foreign.of(read.type());
+        } else if (opcode == Opcodes.GETFIELD && term instanceof Term.Built built) {
+            return built.components().get(positionOf(((FieldInsnNode) instruction).name, built.type()));
+        } else if (opcode == Opcodes.GETFIELD
+                && term instanceof Term.Foreign foreign
+                && foreign.type().isRecord()) {
+            int position = positionOf(((FieldInsnNode) instruction).name, foreign.type());
+            return foreign.part(
+                    position, foreign.type().getRecordComponents()[position].getType());
         } else if (opcode == Opcodes.CHECKCAST) {
-            Class<?> actual = term instanceof Term.Row ? record : term instanceof Sign ? Boolean.class : classOf(term);
-            UnknownCode.require(actual != null
-                    && Members.load(owner, ((TypeInsnNode) instruction).desc).isAssignableFrom(actual));
+            Class<?> actual = term instanceof Sign ? Boolean.class : typeOf(term);
+            UnknownCode.require(term.equals(new Known(null))
+                    || (actual != null
+                            && Members.load(owner, ((TypeInsnNode) instruction).desc)
+                                    .isAssignableFrom(actual)));
             return term;
         } else if (opcode != Opcodes.I2L && opcode != Opcodes.I2D && opcode != Opcodes.L2D && opcode != Opcodes.F2D) {
             throw new UnknownCode();
@@ -228,6 +283,15 @@ final class Terms {
         return term instanceof Component component
                 ? component.as(opcode == Opcodes.I2L ? long.class : double.class)
                 : new Unknown();
+    }
+
+    private static int positionOf(String name, Class<?> type) {
+        int position = io.rondo.engine.data.bytecode.Component.allOf(type).stream()
+                .map(component -> component.name())
+                .toList()
+                .indexOf(name);
+        UnknownCode.require(position >= 0);
+        return position;
     }
 
     /** Whether the statistics of its column describe a component's values. */
@@ -309,7 +373,15 @@ final class Terms {
             return computed(call, arguments);
         } else if (arguments.size() == 1 && first instanceof Component component) {
             return viewed(call, component);
-        } else if (arguments.size() == 1 && first instanceof Term.Derived) {
+        } else if (arguments.size() == 1
+                && first instanceof Unknown
+                && call.name.equals("valueOf")
+                && isImmutable(call.owner)
+                && Number.class.isAssignableFrom(Members.load(initialized, call.owner))
+                && call.owner.startsWith("java/lang/")
+                && Type.getArgumentTypes(call.desc)[0].getSort() < Type.ARRAY) {
+            return new Term.Derived(Members.load(initialized, call.owner));
+        } else if (arguments.size() == 1 && (first instanceof Term.Derived || first instanceof Term.Foreign)) {
             return derived(call);
         } else if (arguments.size() == 2 && classOf(first) != null && classOf(first) == classOf(arguments.get(1))) {
             return compared(call, first, arguments.get(1));
@@ -323,7 +395,9 @@ final class Terms {
                 ? component.type()
                 : term instanceof Known known && known.value() != null
                         ? known.value().getClass()
-                        : term instanceof Term.Derived derived ? derived.type() : Object.class;
+                        : term instanceof Term.Derived derived
+                                ? derived.type()
+                                : term instanceof Term.Foreign foreign ? foreign.type() : Object.class;
         return ORDERED.contains(type) || type.isEnum() ? type : null;
     }
 
@@ -343,7 +417,8 @@ final class Terms {
         // The rows that a task skips count as tested at its start, when it reads the clock here.
         UnknownCode.require(readsArguments(call)
                 || makesCollection(call)
-                || (isImmutable(call.owner) && (PURE.matcher(call.name).matches() || call.name.equals("now"))));
+                || (isImmutable(call.owner)
+                        && (PURE.matcher(call.name).matches() || (readsClock && call.name.equals("now")))));
         Class<?> owner = Members.load(initialized, call.owner);
         try {
             Class<?>[] parameters = MethodType.fromMethodDescriptorString(call.desc, owner.getClassLoader())

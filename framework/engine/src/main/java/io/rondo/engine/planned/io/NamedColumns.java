@@ -2,11 +2,23 @@ package io.rondo.engine.planned.io;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.engine.data.batch.Ranges;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** An input format that finds the columns of its record by their names. */
 public interface NamedColumns {
     /** The columns of a file that the record lacks, as far as its head or schema tells. */
     List<String> unreadColumns(InputFile file, FileSlice whole) throws IOException;
+
+    /**
+     * What directories such as {@code day=2025-04-07} say of the rows in the files at or below a URI, by the positions of the
+     * components. A value that does not fit its component is left out.
+     */
+    Map<Integer, Ranges.Span> directoryValues(String uri);
+
+    /** Whether a file has a column of its own for one of these components, which then counts in place of its directory. */
+    boolean hasOwnColumn(InputFile file, FileSlice whole, Set<Integer> components) throws IOException;
 }

@@ -17,6 +17,7 @@ import io.rondo.engine.planned.listing.ReplacedInput;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.planned.position.PositionPiece;
+import io.rondo.engine.planned.stage.EarlyDrops;
 import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.engine.planned.stage.JobLimits;
 import io.rondo.engine.planned.stage.JobSizes;
@@ -109,12 +110,13 @@ public final class JobPlanner {
         List<List<InputSplit>> ofTasks = byInput;
         List<ObjectStep> objectSteps = ObjectSteps.of(stateful.rule());
         FewerTasks.readAlone(plan, objectSteps, byInput);
-        JobSizes sizes = sizes(stateful, byInput, objectSteps, request);
+        EarlyDrops drops = withCodecs(() -> DropSearch.of(plan, byInput, storages));
+        JobSizes sizes = sizes(stateful, byInput, objectSteps, drops, request);
         stateful.noteOverruledDeclarations();
         if (paths.local() && ReducerCount.bytes(splits) >= bytes(SettingKey.BATCH_THRESHOLD, request)) {
             FewerTasks fewer = new FewerTasks(plan, new Layouts(plan, objectSteps), request.reducers());
             ofTasks = fewer.splits(byInput, stateful::fixesSplitsOf);
-            sizes = fewer.partitions(sizes(stateful, ofTasks, objectSteps, request));
+            sizes = fewer.partitions(sizes(stateful, ofTasks, objectSteps, drops, request));
         }
         sizes = withRanges(plan, effects, ofTasks, sizes, request);
 
@@ -153,11 +155,15 @@ public final class JobPlanner {
     }
 
     private JobSizes sizes(
-            StatefulSteps stateful, List<List<InputSplit>> splits, List<ObjectStep> objectSteps, JobRequest request) {
+            StatefulSteps stateful,
+            List<List<InputSplit>> splits,
+            List<ObjectStep> objectSteps,
+            EarlyDrops drops,
+            JobRequest request) {
         long limit = bytes(SettingKey.BROADCAST_LIMIT, request);
         long foldBuffer = bytes(SettingKey.FOLD_BUFFER, request);
 
-        return SizeEstimates.of(stateful, splits, request.reducers(), limit, foldBuffer, objectSteps);
+        return SizeEstimates.of(stateful, splits, request.reducers(), limit, foldBuffer, objectSteps, drops);
     }
 
     private JobSizes withRanges(

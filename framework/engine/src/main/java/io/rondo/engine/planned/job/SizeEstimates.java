@@ -1,6 +1,8 @@
 package io.rondo.engine.planned.job;
 
+import io.rondo.engine.planned.analysis.CarriedKeys.Key;
 import io.rondo.engine.planned.physical.Buffers;
+import io.rondo.engine.planned.stage.EarlyDrops;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.Layouts;
 import io.rondo.engine.planned.stage.ObjectStep;
@@ -14,7 +16,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -35,9 +39,17 @@ public final class SizeEstimates {
 
     private static final int MAX_BUCKETS = 1024;
 
-    private static final double LEFT_BY_FILTER = 0.2;
+    static final double LEFT_BY_FILTER = 0.2;
     private static final double LEFT_BY_FOLD = 0.1;
     private static final double LEFT_BY_PARTIAL_FOLD = 0.6;
+
+    private static final int ROUNDS = 3;
+
+    /** A side with this share of its keys thins out too little. */
+    private static final double MOST = 0.8;
+
+    /** A side without a filter may lack keys too. It is tried if the rows that it would thin out are this many times its size. */
+    private static final int TINY = 100;
 
     private SizeEstimates() {}
 
@@ -52,7 +64,8 @@ public final class SizeEstimates {
             ReducerCount reducers,
             long broadcastLimit,
             long foldBuffer,
-            List<ObjectStep> objectSteps) {
+            List<ObjectStep> objectSteps,
+            EarlyDrops possible) {
         JobPlan plan = stateful.plan();
         long[] inputBytes = splits.stream().mapToLong(ReducerCount::bytes).toArray();
 
@@ -61,16 +74,21 @@ public final class SizeEstimates {
         Layouts layouts = new Layouts(plan, objectSteps);
         Set<Integer> presorted = new TreeSet<>();
         List<BitSet> inputs = new ArrayList<>();
-        List<Estimate> estimates = new ArrayList<>();
+        EarlyDrops drops = possible.with(List.of());
+        List<Estimate> estimates = estimates(plan, inputBytes, drops, List.of());
+        // A side that keys have thinned out may thin out another in turn.
+        for (int round = 0;
+                round < ROUNDS && broadcastLimit > 0 && !possible.keys().isEmpty();
+                round++) {
+            drops = possible.with(worthwhile(plan, possible.keys(), drops.keys(), estimates));
+            estimates = estimates(plan, inputBytes, drops, estimates);
+        }
         List<JobSizes.StepSize> steps = new ArrayList<>();
         for (Step step : plan.steps()) {
             BitSet above = new BitSet();
 
             if (step.action() instanceof Action.Read read) {
                 above.set(read.input());
-                estimates.add(new Estimate((double) inputBytes[read.input()], 1));
-            } else {
-                estimates.add(estimate(step, estimates));
             }
             for (int input : step.inputs()) {
                 above.or(inputs.get(input));
@@ -104,7 +122,69 @@ public final class SizeEstimates {
                         broadcastLimit, (int) Math.min(MAX_FOLD_BUFFER, foldBuffer == 0 ? ofTask : foldBuffer), (int)
                                 Math.max(Buffers.USUAL_BUCKETS, buckets)),
                 objectSteps,
-                presorted);
+                presorted,
+                drops,
+                divisibleJoins(stateful, layouts, objectSteps));
+    }
+
+    /** Those that make nothing of unmatched rows of one side, and whose partitions neither state nor a later join relies on. */
+    private static Set<Integer> divisibleJoins(StatefulSteps stateful, Layouts layouts, List<ObjectStep> objectSteps) {
+        List<Step> steps = stateful.plan().steps();
+        Set<Integer> divisible = new TreeSet<>();
+        BitSet reused = new BitSet();
+        for (int id = steps.size() - 1; id >= 0; id--) {
+            Step step = steps.get(id);
+            if (step.action() instanceof Action.Join join) {
+                step.inputs().forEach(reused::set);
+                if (!join.type().keepsRight()
+                        && !join.matchesNull()
+                        && (!reused.get(id) || layouts.isUnsorted(step))
+                        && !stateful.fixesTasksOf(step)
+                        && !ObjectStep.isAlone(id, objectSteps)) {
+                    divisible.add(id);
+                }
+            } else if (reused.get(id)
+                    && step.action() instanceof Action.Each each
+                    && each.code() == Action.Code.KEEPS_KEYS) {
+                step.inputs().forEach(reused::set);
+            }
+        }
+        return divisible;
+    }
+
+    /** Adds to the chosen keys those whose join has a small other side that seems to lack some. */
+    private static List<Key> worthwhile(JobPlan plan, List<Key> possible, List<Key> chosen, List<Estimate> estimates) {
+        Map<Integer, Key> byJoin = new TreeMap<>();
+        chosen.forEach(key -> byJoin.put(key.join(), key));
+        for (Key key : possible) {
+            Estimate other = otherSide(plan, key, estimates);
+            if (other.bytes * (other.share < MOST ? 2 : TINY) < estimates.get(key.origin()).bytes) {
+                byJoin.putIfAbsent(key.join(), key);
+            }
+        }
+        return List.copyOf(byJoin.values());
+    }
+
+    private static Estimate otherSide(JobPlan plan, Key key, List<Estimate> estimates) {
+        return estimates.get(plan.steps().get(key.join()).inputs().get(1 - key.side()));
+    }
+
+    /** @param last those of the round before, from which the effect of the keys follows */
+    private static List<Estimate> estimates(JobPlan plan, long[] inputBytes, EarlyDrops drops, List<Estimate> last) {
+        List<Estimate> all = new ArrayList<>();
+        for (Step step : plan.steps()) {
+            Estimate own = step.action() instanceof Action.Read read
+                    ? new Estimate((double) inputBytes[read.input()], 1)
+                            .times(drops.inputs().getOrDefault(read.input(), 1.0))
+                    : drops.keyOf(step)
+                            .map(key -> all.get(step.inputs().get(key.side())))
+                            .orElseGet(() -> estimate(step, all));
+            for (Key key : drops.keysAt(step)) {
+                own = own.times(otherSide(plan, key, last).share);
+            }
+            all.add(own);
+        }
+        return all;
     }
 
     /** What the senders of a shuffle leave. Each has folded only its own rows. */

@@ -31,6 +31,7 @@ public final class InputFiles {
     private final Function<String, String> resolve;
     private final BucketOutputs.Versions versions;
     private final boolean drained;
+    private final PartitionPruning pruning;
     private Listings listings;
     private TableDirectories tables;
     private BucketOutputs outputs;
@@ -41,18 +42,21 @@ public final class InputFiles {
      * @param resolve turns a path of the program into a URI
      */
     InputFiles(Function<String, Storage> storages, Function<String, String> resolve) {
-        this(storages, resolve, new BucketOutputs.Versions(), false);
+        this(storages, resolve, new BucketOutputs.Versions(), false, PartitionPruning.NONE);
     }
 
     /**
      * @param versions shared by the inputs of a job
      * @param drained whether a pattern may match nothing, and a bucket lack a directory, which ends with its last file
+     * @param pruning a directory that it prunes is listed in place of its files
      */
     InputFiles(
             Function<String, Storage> storages,
             Function<String, String> resolve,
             BucketOutputs.Versions versions,
-            boolean drained) {
+            boolean drained,
+            PartitionPruning pruning) {
+        this.pruning = pruning;
         this.drained = drained;
         this.versions = versions;
         this.storages = storages;
@@ -183,7 +187,10 @@ public final class InputFiles {
 
     /** @param above identities of the directories above, since a link may lead back to one of them */
     private void collect(Found found, List<String> above, List<Found> files) throws IOException {
-        if (!found.file().directory()) {
+        // A file is asked about too, since the first decides whether directories count. A bucket is listed whole
+        // anyway.
+        boolean pruned = !(found.storage() instanceof BucketStorage) && pruning.prunes(found);
+        if (pruned || !found.file().directory()) {
             files.add(found);
             return;
         }
@@ -201,7 +208,12 @@ public final class InputFiles {
                 collect(new Found(found.storage(), child), way, files);
             }
         }
-        new DeadFiles(listings).requireNone(found, files.subList(first, files.size()));
+        new DeadFiles(listings)
+                .requireNone(
+                        found,
+                        files.subList(first, files.size()).stream()
+                                .filter(each -> !each.file().directory())
+                                .toList());
     }
 
     /** Names that Spark skips, which spares a partition such as {@code _date=1}, and the lock file that Excel keeps beside an open workbook. */

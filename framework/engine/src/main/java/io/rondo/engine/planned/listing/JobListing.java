@@ -30,7 +30,12 @@ public final class JobListing {
      * @param drained whether the input was read before, and its files may have been taken away since
      */
     public Listing of(List<String> paths, boolean drained) {
-        InputFiles files = new InputFiles(storages, resolve, versions, drained);
+        return of(paths, drained, PartitionPruning.NONE);
+    }
+
+    /** The same, with each directory that is pruned in place of its files. */
+    public Listing of(List<String> paths, boolean drained, PartitionPruning pruning) {
+        InputFiles files = new InputFiles(storages, resolve, versions, drained, pruning);
         return new Listing(files.ofAll(paths), files.expired());
     }
 }

@@ -109,7 +109,13 @@ public enum OperatorKind {
     ENCODE_PIECE(Takes.BORROWED_OBJECTS),
     ENCODE_PIECE_COLUMNS(Takes.COLUMNS),
     /** Writes such chunks to their file. */
-    JOIN_PIECES(Takes.BORROWED_OBJECTS);
+    JOIN_PIECES(Takes.BORROWED_OBJECTS),
+    /** Drops the rows of an input that the filters behind its joins would drop. */
+    SIEVE(Takes.COLUMNS),
+    /** Drops rows that a later join would find no match for. */
+    SIEVE_BY_KEYS(Takes.COLUMNS),
+    /** Ends a planning task with the {@link Shares} of a join. Its shuffle is that of the left side. */
+    CHOOSE_SHARES(Takes.BORROWED_OBJECTS);
 
     /** The form in which an operator gets the rows of the node before it. */
     public enum Takes {

@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.physical;
 
+import io.rondo.engine.planned.analysis.NoNulls;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.function.Predicate;
  * @param nodes by their ids; each node comes after the nodes that feed it
  * @param splits the number of splits of each input
  * @param lookups the id of the shuffle that holds a lookup's records, by the step that makes the lookup
+ * @param withoutNulls what the client has found out about the inputs
  */
 public record PhysicalPlan(
         int version,
@@ -24,9 +26,10 @@ public record PhysicalPlan(
         Map<Integer, Integer> lookups,
         Buffers buffers,
         List<Pipeline> pipelines,
-        List<Pipeline.Obstacle> obstacles) {
+        List<Pipeline.Obstacle> obstacles,
+        List<NoNulls> withoutNulls) {
     public PhysicalPlan with(List<Pipeline> found, List<Pipeline.Obstacle> ofOthers) {
-        return new PhysicalPlan(version, stages, nodes, splits, lookups, buffers, found, ofOthers);
+        return new PhysicalPlan(version, stages, nodes, splits, lookups, buffers, found, ofOthers, withoutNulls);
     }
 
     /** The pipeline that begins with a node. */

@@ -44,6 +44,10 @@ public record PlanNode(
      */
     public record Branch(int planner, boolean broadcast) {}
 
-    /** The keys in a shuffle, which are used unless the planning stage that begins at a node finds them too many. */
-    public record FilterKeys(int shuffle, int planner) {}
+    /**
+     * The keys in a shuffle, which are used unless the planning stage that begins at a node finds them too many.
+     *
+     * @param components of the values that make the key; empty if the rows have it as their own
+     */
+    public record FilterKeys(int shuffle, int planner, List<Integer> components) {}
 }

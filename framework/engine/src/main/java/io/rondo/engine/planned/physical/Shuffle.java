@@ -30,6 +30,7 @@ import java.util.function.IntFunction;
  * @param buckets of each partition; 1 unless its rows are hashed
  * @param columns those of a sorted shuffle's records; empty if each value is encoded whole
  * @param presorted whether each sender sorts its rows, so that the receivers only merge
+ * @param spreadsNulls whether null keys may go to any partition, since only joins read it in which they match nothing
  */
 public record Shuffle(
         int id,
@@ -41,7 +42,8 @@ public record Shuffle(
         int planner,
         int buckets,
         Optional<RowColumns> columns,
-        boolean presorted) {
+        boolean presorted,
+        boolean spreadsNulls) {
     /** What the records of a shuffle are. */
     public enum Content {
         /** The program's records, to be sorted by the keys of the step's format. */
@@ -64,15 +66,32 @@ public record Shuffle(
     public static Shuffle of(int id, int step, int input, Content content, int partitions, Buffers buffers) {
         int buckets = content == Content.CHUNKS ? Math.max(MIN_BUCKETS, buffers.buckets() / partitions) : 1;
         return new Shuffle(
-                id, step, input, content, partitions, List.of(), PlanNode.NONE, buckets, Optional.empty(), false);
+                id,
+                step,
+                input,
+                content,
+                partitions,
+                List.of(),
+                PlanNode.NONE,
+                buckets,
+                Optional.empty(),
+                false,
+                false);
     }
 
     public Shuffle withRanges(List<byte[]> known, int chosenBy) {
-        return new Shuffle(id, step, input, content, partitions, known, chosenBy, buckets, columns, presorted);
+        return new Shuffle(
+                id, step, input, content, partitions, known, chosenBy, buckets, columns, presorted, spreadsNulls);
     }
 
     public Shuffle sorting(Optional<RowColumns> rows, boolean inSenders) {
-        return new Shuffle(id, step, input, content, partitions, boundaries, planner, buckets, rows, inSenders);
+        return new Shuffle(
+                id, step, input, content, partitions, boundaries, planner, buckets, rows, inSenders, spreadsNulls);
+    }
+
+    public Shuffle spreadingNulls(boolean spreads) {
+        return new Shuffle(
+                id, step, input, content, partitions, boundaries, planner, buckets, columns, presorted, spreads);
     }
 
     /** What travels beside the normalised keys. A record's own key does so only if it is no part of these. */

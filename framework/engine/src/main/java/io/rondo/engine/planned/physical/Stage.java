@@ -1,6 +1,7 @@
 package io.rondo.engine.planned.physical;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Tasks of one kind: what runs between two shuffles. Stages name each other by their index.
@@ -14,6 +15,7 @@ import java.util.List;
  * @param sends the shuffles whose partitions a task's map output has, in this order
  * @param outputs the plan's outputs that its tasks may write to
  * @param planner the first node of the planning stage that may skip it, or {@link PlanNode#NONE}
+ * @param divider that of the one which gives its tasks their {@link Shares}; empty if each has its own partition
  */
 public record Stage(
         int index,
@@ -25,7 +27,8 @@ public record Stage(
         List<Integer> awaits,
         List<Shuffle> sends,
         List<Integer> outputs,
-        int planner) {
+        int planner,
+        Optional<Integer> divider) {
     /** Where its tasks' records come from. */
     public enum Kind {
         /** From a split of an input. */

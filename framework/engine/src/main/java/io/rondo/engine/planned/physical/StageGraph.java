@@ -6,6 +6,8 @@ import io.rondo.engine.recorded.graph.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -26,6 +28,16 @@ public record StageGraph(JobPlan plan, PhysicalPlan physical) {
         return stages().stream()
                 .filter(stage -> stage.firstSegment(shuffle) >= 0)
                 .toList();
+    }
+
+    /** The tasks of the earlier stages that send records to a shuffle. */
+    public int sendersBefore(Stage stage, Shuffle shuffle) {
+        return tasksBefore(stage, other -> other.firstSegment(shuffle) >= 0);
+    }
+
+    /** Empty if each task of the stage reads its own partition. */
+    public Optional<Shares> shares(Stage stage, Function<Stage, byte[]> choices) {
+        return stage.divider().map(this::stageOf).map(choices).map(Shares::decode);
     }
 
     /** The stage whose tasks begin with this node. */

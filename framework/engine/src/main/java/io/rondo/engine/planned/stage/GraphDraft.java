@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -20,8 +21,8 @@ import java.util.TreeMap;
 final class GraphDraft {
     private final List<LogicalNode> nodes = new ArrayList<>();
     private final List<StageDraft> stages = new ArrayList<>();
-    /** The stages that send each shuffle. */
-    private final List<Set<StageDraft>> senders = new ArrayList<>();
+    /** The node that sends each shuffle. */
+    private final List<PlacedNode> senders = new ArrayList<>();
 
     private final Map<List<Object>, Shuffle> shared = new HashMap<>();
     private final JobPlan plan;
@@ -30,6 +31,12 @@ final class GraphDraft {
 
     /** The shuffles that hold the records of lookups, by the steps that make the lookups. */
     final Map<Integer, Shuffle> lookups = new TreeMap<>();
+
+    /** By the ids of their steps. */
+    final Map<Integer, Operation.Measured> measured = new HashMap<>();
+
+    /** The first nodes of the stages that divide partitions, by the ids of their joins. */
+    final Map<Integer, PlacedNode> dividers = new HashMap<>();
 
     GraphDraft(JobPlan plan, Layouts layouts, JobSizes sizes) {
         this.layouts = layouts;
@@ -50,7 +57,7 @@ final class GraphDraft {
     }
 
     Set<StageDraft> senders(Shuffle shuffle) {
-        return senders.get(shuffle.id());
+        return senders.get(shuffle.id()).stages();
     }
 
     /** Begins a stage. */
@@ -70,6 +77,12 @@ final class GraphDraft {
         return place(step, operation, all);
     }
 
+    /** Gives a node another operation. */
+    void replace(PlacedNode placed, Operation operation) {
+        LogicalNode node = nodes.get(placed.node());
+        nodes.set(node.id(), new LogicalNode(node.id(), node.step(), operation, node.consumers()));
+    }
+
     private PlacedNode place(Step step, Operation operation, Set<StageDraft> where) {
         nodes.add(new LogicalNode(nodes.size(), step, operation, new ArrayList<>()));
         for (StageDraft stage : where) {
@@ -85,6 +98,7 @@ final class GraphDraft {
         for (int consumer : nodes.get(records.node()).consumers()) {
             if (nodes.get(consumer).operation() instanceof Operation.Send sent
                     && sent.shuffle().partitions() == partitions
+                    && sent.shuffle().spreadsNulls() == wanted.spreadsNulls()
                     && isEncodedAlike(sent.shuffle(), wanted)
                     && format(sent.shuffle()).hashesLike(format)
                     && format(sent.shuffle()).fold().equals(format.fold())) {
@@ -121,12 +135,18 @@ final class GraphDraft {
     /** The same for records that no other side filters. Joins that need the same columns of them share one shuffle. */
     Shuffle sendInChunksOnce(Step step, int input, PlacedNode records, int partitions, Shape values) {
         return shared.computeIfAbsent(
-                List.of(records.node(), partitions, values.components()),
+                List.of(
+                        records.node(),
+                        partitions,
+                        values.components(),
+                        sizes.divisible().contains(step.id())),
                 first -> sendInChunks(step, input, records, partitions));
     }
 
     private Shuffle next(Step step, int input, Shuffle.Content content, int partitions) {
-        Shuffle shuffle = Shuffle.of(senders.size(), step.id(), input, content, partitions, sizes.buffers());
+        Shuffle shuffle = Shuffle.of(senders.size(), step.id(), input, content, partitions, sizes.buffers())
+                .spreadingNulls(sizes.divisible().contains(step.id())
+                        && (content == Shuffle.Content.RECORDS || content == Shuffle.Content.CHUNKS));
         return switch (content) {
             case RECORDS ->
                 shuffle.sorting(layouts.sortedColumns(step), sizes.presorted().contains(step.id()));
@@ -136,7 +156,7 @@ final class GraphDraft {
     }
 
     private Shuffle send(Step step, PlacedNode records, Shuffle shuffle) {
-        senders.add(add(step, new Operation.Send(shuffle), records).stages());
+        senders.add(add(step, new Operation.Send(shuffle), records));
         for (StageDraft stage : records.stages()) {
             stage.sends.put(shuffle.id(), shuffle);
         }
@@ -172,6 +192,16 @@ final class GraphDraft {
         PlacedNode head = receive(step, passing(sent), Stage.Kind.PLAN);
         add(step, choose, head);
         return head;
+    }
+
+    /** Lets a planning stage divide the partitions of a join's shuffles among the tasks of the stage that reads them. */
+    void divide(Step step, PlacedNode reader, Shuffle left, Shuffle right) {
+        PlacedNode weights =
+                add(step, new Operation.Weigh(List.of(left, right)), senders.get(left.id()), senders.get(right.id()));
+        PlacedNode divider = plan(step, weights, new Operation.Divide(left));
+        reader.await(divider.stages());
+        reader.stages().forEach(stage -> stage.divider = Optional.of(divider.node()));
+        dividers.put(step.id(), divider);
     }
 
     /**

@@ -14,13 +14,16 @@ import java.util.Set;
  * @param steps by the steps' ids
  * @param objectSteps those that must not work on batches
  * @param presorted the steps whose shuffles are sorted by their senders
+ * @param divisible the joins that need not keep the rows of a key in one task
  */
 public record JobSizes(
         List<Integer> splits,
         List<StepSize> steps,
         Buffers buffers,
         List<ObjectStep> objectSteps,
-        Set<Integer> presorted) {
+        Set<Integer> presorted,
+        EarlyDrops drops,
+        Set<Integer> divisible) {
 
     /**
      * @param bytes a rough estimate of what the step leaves
@@ -37,12 +40,17 @@ public record JobSizes(
     }
 
     public JobSizes with(List<StepSize> others) {
-        return new JobSizes(splits, others, buffers, objectSteps, presorted);
+        return new JobSizes(splits, others, buffers, objectSteps, presorted, drops, divisible);
     }
 
     /** The same sizes for other numbers of map tasks. */
     public JobSizes withSplits(List<Integer> tasks) {
-        return new JobSizes(tasks, steps, buffers, objectSteps, presorted);
+        return new JobSizes(tasks, steps, buffers, objectSteps, presorted, drops, divisible);
+    }
+
+    /** For a plan that has no operators but those of the steps. */
+    JobSizes plain() {
+        return new JobSizes(splits, steps, buffers, objectSteps, presorted, EarlyDrops.NONE, Set.of());
     }
 
     /** Whether all records of a step must go through one task, and it has no shuffle of its own to get them there. */

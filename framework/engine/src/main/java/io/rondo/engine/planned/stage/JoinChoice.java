@@ -7,6 +7,8 @@ import io.rondo.engine.planned.physical.RowColumns;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Step;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,9 @@ final class JoinChoice {
     /** By the ids of their shuffles. */
     private final Map<Integer, NodeDraft> partitioners = new HashMap<>();
 
+    /** Likewise. */
+    final Map<Integer, NodeDraft> senders = new HashMap<>();
+
     JoinChoice(List<LogicalNode> nodes, Layouts layouts, Reasons reasons, Wiring wiring) {
         this.layouts = layouts;
         this.reasons = reasons;
@@ -38,10 +43,11 @@ final class JoinChoice {
         }
     }
 
-    /** False for the measuring of chunks, whose size the operator that makes them knows. */
+    /** False for the measuring of chunks, whose size the operator that makes or sends them knows. */
     static boolean needsRows(LogicalNode node) {
-        return !(node.operation() instanceof Operation.Measure measure
-                && measure.table().inChunks());
+        return !(node.operation() instanceof Operation.Weigh)
+                && !(node.operation() instanceof Operation.Measure measure
+                        && measure.table().inChunks());
     }
 
     void choose(LogicalNode node) {
@@ -59,7 +65,43 @@ final class JoinChoice {
                     hash.right());
         } else if (operation instanceof Operation.Measure measure) {
             measure(node, measure.table());
+        } else if (operation instanceof Operation.Sieve sieve) {
+            sieve(node, sieve);
+        } else if (operation instanceof Operation.Weigh weigh) {
+            weigh.sides().forEach(side -> wiring.leavesObjects(node, senders.get(side.id())));
+        } else if (operation instanceof Operation.Divide divide) {
+            wiring.feed(node, wiring.add(node, OperatorKind.CHOOSE_SHARES).with(divide.left()));
         }
+    }
+
+    /** A chain of operators: one for the filters, and one for the keys of each join. */
+    private void sieve(LogicalNode node, Operation.Sieve sieve) {
+        Step step = node.step();
+        RowColumns rows =
+                RowColumns.of(step, RowColumns.RESULTS, layouts.after(step).orElseThrow());
+        Deque<NodeDraft> chain = new ArrayDeque<>();
+        for (Operation.Sieve.Keys keys : sieve.keys()) {
+            Operation.Measured join = keys.join();
+            NodeDraft draft = wiring.add(node, OperatorKind.SIEVE_BY_KEYS)
+                    .holding(side(join.step(), join.join(), false))
+                    .because("drops rows without a match in " + join.step().shown());
+            draft.keyFilter = Optional.of(
+                    new Operation.BucketJoin.Filter(join.right(), join.planner().node()));
+            draft.keyComponents = keys.components();
+            chain.push(draft);
+        }
+        if (sieve.tests()) {
+            chain.push(
+                    wiring.add(node, OperatorKind.SIEVE).because("drops rows that a filter behind a join would drop"));
+        }
+        chain.forEach(draft -> draft.taking(rows).leaving(rows));
+        NodeDraft last = chain.pop();
+        wiring.feed(node, last);
+        while (!chain.isEmpty()) {
+            last.into(chain.peek());
+            last = chain.pop();
+        }
+        wiring.leavesColumns(node, last);
     }
 
     private NodeDraft add(LogicalNode node, OperatorKind operator, Action.Join join, Shuffle right) {

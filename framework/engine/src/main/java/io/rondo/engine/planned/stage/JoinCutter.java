@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.stage;
 
+import io.rondo.engine.planned.analysis.CarriedKeys;
 import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.stage.Operation.BucketJoin.Filter;
@@ -7,13 +8,14 @@ import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JoinType;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.Step;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * Places one join. One whose function counts its records gets a stage of one task, which merges both sides.
  *
- * <p>The left side is streamed, and is the one that is estimated to be larger. The first of these that is
+ * <p>The left side is streamed, and is the one that is estimated to be larger, or that the other thins out early. The first of these that is
  * possible is taken:
  *
  * <ol>
@@ -30,6 +32,8 @@ import java.util.Set;
  *
  * <p>A left side from which the right one was computed cannot wait for its size, as the links in each round of PageRank.
  * Its unsorted joins share one shuffle of it, if they need the same components in equally many partitions.
+ *
+ * <p>A stage of its own waits until both sides are sent, and a planning task has divided their partitions among its tasks.
  *
  * <p>Only the side with less input is measured, because measuring the other would cost the shuffle that a broadcast
  * avoids.
@@ -57,11 +61,14 @@ final class JoinCutter {
 
     PlacedNode place(Action.Join join, PlacedNode left, PlacedNode right) {
         // Only the right side of a left join can be broadcast, since no task would know which records have no match.
-        boolean swap = join.type() != JoinType.LEFT && !join.type().filters() && estimate(0) < estimate(1);
+        Optional<Integer> thinned = sizes.drops().keyOf(step).map(CarriedKeys.Key::side);
+        boolean swap = thinned.map(side -> side == 1)
+                .orElse(join.type() != JoinType.LEFT && !join.type().filters() && estimate(0) < estimate(1));
         if (swap) {
             return choose(join.swapped(), right, left);
         }
-        boolean leftFilters = sizes.buffers().mayFilter(estimate(0))
+        boolean leftFilters = thinned.isEmpty()
+                && sizes.buffers().mayFilter(estimate(0))
                 && estimate(1) / CLEARLY_LARGER > estimate(0)
                 && !(lookups.isEmpty() && canMergeInto(left, right, join.left()))
                 && isUnsorted(join)
@@ -75,12 +82,12 @@ final class JoinCutter {
 
     private PlacedNode choose(Action.Join join, PlacedNode left, PlacedNode right) {
         if (ObjectStep.isAlone(step.id(), sizes.objectSteps())) {
-            return merge(join, shuffled(join, left), right); // in a new stage, which has one task
+            return sortAndMerge(join, left, right); // in a new stage, which has one task
         }
         // A new stage can wait for any lookup.
         boolean asksNone = lookups.isEmpty();
         if (asksNone && canMergeInto(left, right, join.left())) {
-            return merge(join, left, right);
+            return merge(join, left, right, false);
         }
         if (sizes.buffers().broadcastLimit() > 0
                 && !join.type().keepsRight()
@@ -89,10 +96,10 @@ final class JoinCutter {
             return adaptive(join, left, right);
         }
         if (asksNone && !join.type().filters() && canMergeInto(right, left, join.right())) {
-            return merge(join.swapped(), right, left);
+            return merge(join.swapped(), right, left, false);
         }
         if (!isUnsorted(join)) {
-            return merge(join, shuffled(join, left), right);
+            return sortAndMerge(join, left, right);
         }
         Shuffle table = graph.sendInChunks(step, join.rightInput(), right, partitions);
         Shuffle probing = graph.sendInChunksOnce(
@@ -115,6 +122,7 @@ final class JoinCutter {
     private PlacedNode byBuckets(Action.Join join, Shuffle right, Shuffle left, Optional<Filter> filter) {
         PlacedNode received = graph.receive(step, left);
         graph.read(received, right);
+        divide(received, left, right);
         return graph.add(step, new Operation.BucketJoin(join, right, filter), received);
     }
 
@@ -148,15 +156,38 @@ final class JoinCutter {
                 && StageDraft.mayWait(sorted.stages(), other.stages());
     }
 
-    private PlacedNode shuffled(Action.Join join, PlacedNode left) {
-        return graph.receive(step, graph.send(step, join.leftInput(), left, partitions));
+    private PlacedNode sortAndMerge(Action.Join join, PlacedNode left, PlacedNode right) {
+        return merge(join, graph.receive(step, graph.send(step, join.leftInput(), left, partitions)), right, true);
     }
 
-    private PlacedNode merge(Action.Join join, PlacedNode sorted, PlacedNode right) {
+    /** @param isOwnStage whether the stage of the sorted side has begun for this join */
+    private PlacedNode merge(Action.Join join, PlacedNode sorted, PlacedNode right, boolean isOwnStage) {
         Shuffle shuffle =
                 graph.send(step, join.rightInput(), right, sorted.sortedBy().partitions());
         graph.read(sorted, shuffle);
-        return graph.add(step, new Operation.MergeJoin(join, shuffle), sorted).sortedAs(sorted.sortedBy());
+        if (isOwnStage) {
+            divide(sorted, sorted.sortedBy(), shuffle);
+        }
+        return graph.add(step, new Operation.MergeJoin(join, shuffle), sorted)
+                .sortedAs(isDivisible() ? null : sorted.sortedBy());
+    }
+
+    private boolean isDivisible() {
+        return sizes.divisible().contains(step.id());
+    }
+
+    /** A partition is cut between its senders, so a side needs several. */
+    private void divide(PlacedNode received, Shuffle left, Shuffle right) {
+        if (isDivisible()
+                && left.partitions() > 1
+                && left.id() != right.id()
+                && (hasSeveralSenders(left) || hasSeveralSenders(right))) {
+            graph.divide(step, received, left, right);
+        }
+    }
+
+    private boolean hasSeveralSenders(Shuffle shuffle) {
+        return graph.senders(shuffle).stream().mapToInt(stage -> stage.tasks).sum() > 1;
     }
 
     /** Adds both a broadcast join and one that shuffles the left side, and the planning stage that chooses one of them. */
@@ -166,14 +197,16 @@ final class JoinCutter {
                 ? graph.sendInChunks(step, join.rightInput(), right, partitions)
                 : graph.send(step, join.rightInput(), right, partitions);
         PlacedNode planner = measure(table, right, left);
+        graph.measured.put(step.id(), new Operation.Measured(step, join, table, planner));
         PlacedNode hashed = graph.add(step, new Operation.HashJoin(join, table), when(planner, true, left));
         PlacedNode sent = when(planner, false, left);
         Optional<Filter> filter =
                 join.type().keepsLeft() ? Optional.empty() : Optional.of(new Filter(table, planner.node()));
-        PlacedNode merged =
-                table.inChunks() ? byBuckets(join, table, sent, filter) : merge(join, shuffled(join, sent), right);
-        merged.await(planner.stages());
-        merged.stages().forEach(stage -> stage.planner = planner.node());
+        PlacedNode merged = table.inChunks() ? byBuckets(join, table, sent, filter) : sortAndMerge(join, sent, right);
+        for (PlacedNode skippable : List.of(merged, graph.dividers.getOrDefault(step.id(), merged))) {
+            skippable.await(planner.stages());
+            skippable.stages().forEach(stage -> stage.planner = planner.node());
+        }
         return graph.add(step, new Operation.Union(), hashed, merged);
     }
 

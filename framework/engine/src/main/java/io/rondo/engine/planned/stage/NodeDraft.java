@@ -24,6 +24,7 @@ final class NodeDraft {
     boolean exchanged;
     Optional<PlanNode.Branch> branch = Optional.empty();
     Optional<Operation.BucketJoin.Filter> keyFilter = Optional.empty();
+    List<Integer> keyComponents = List.of();
     List<Integer> shownBy = List.of();
     String reason = "";
 
@@ -88,7 +89,8 @@ final class NodeDraft {
                 partitions,
                 exchanged,
                 branch.map(way -> new PlanNode.Branch(physical.applyAsInt(way.planner()), way.broadcast())),
-                keyFilter.map(keys -> new PlanNode.FilterKeys(keys.side().id(), physical.applyAsInt(keys.planner()))),
+                keyFilter.map(keys ->
+                        new PlanNode.FilterKeys(keys.side().id(), physical.applyAsInt(keys.planner()), keyComponents)),
                 shownBy,
                 reason);
     }

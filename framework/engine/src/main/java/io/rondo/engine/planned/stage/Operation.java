@@ -4,6 +4,8 @@ import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.PlanNode;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.Step;
+import java.util.List;
 import java.util.Optional;
 
 /** What a node does with each record. */
@@ -23,6 +25,23 @@ sealed interface Operation {
 
     /** Passes records on if a planning stage has chosen to broadcast, or has not, and drops them otherwise. */
     record When(int planner, boolean broadcast) implements Operation {}
+
+    /**
+     * Drops the rows that would not outlast later joins.
+     *
+     * @param tests whether it applies the filters behind those joins
+     */
+    record Sieve(boolean tests, List<Keys> keys) implements Operation {
+        /** @param components those of the rows that make the key of that join */
+        record Keys(Measured join, List<Integer> components) {}
+    }
+
+    /**
+     * A join whose right side is complete before the left one is read.
+     *
+     * @param planner chooses how it runs
+     */
+    record Measured(Step step, Action.Join join, Shuffle right, PlacedNode planner) {}
 
     /** Joins each record, as the left side, with a table of the whole right side. */
     record HashJoin(Action.Join join, Shuffle right) implements Operation {}
@@ -48,6 +67,12 @@ sealed interface Operation {
 
     /** Emits the size that the task's records would have in a table, for a planning task. */
     record Measure(Shuffle table) implements Operation {}
+
+    /** Emits what the task has sent to each partition of a join's shuffles, for a planning task. */
+    record Weigh(List<Shuffle> sides) implements Operation {}
+
+    /** Ends a planning task with the shares of a join's tasks. */
+    record Divide(Shuffle left) implements Operation {}
 
     /** Adds records to the task's map output. */
     record Send(Shuffle shuffle) implements Operation {}

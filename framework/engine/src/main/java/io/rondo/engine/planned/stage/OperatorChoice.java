@@ -309,6 +309,7 @@ final class OperatorChoice {
     private void send(LogicalNode node, Shuffle shuffle) {
         Step step = node.step();
         NodeDraft send = wiring.add(node, OperatorKind.SEND).with(shuffle).because(reasons.ofShuffle(step, shuffle));
+        joins.senders.put(shuffle.id(), send);
         if (shuffle.isAsofInColumns(plan)) {
             wiring.feed(node, send);
         } else if (!shuffle.inChunks()) {

@@ -37,7 +37,7 @@ public final class PhysicalPlanner {
      */
     public static StageGraph forSample(JobPlan plan, JobSizes sizes, int sort) {
         // With any ranges at all, the map stages send their records straight to the sort's shuffle.
-        JobSizes ranged = sizes.with(sort, List.of(new byte[0]));
+        JobSizes ranged = sizes.with(sort, List.of(new byte[0])).plain();
         BitSet steps = plan.leadingTo(sort);
         List<ObjectStep> onObjects = new ArrayList<>(sizes.objectSteps());
         steps.stream().forEach(step -> onObjects.add(new ObjectStep(step, false, "it runs on a sample")));
@@ -80,6 +80,7 @@ public final class PhysicalPlanner {
                         lookups,
                         sizes.buffers(),
                         List.of(),
-                        List.of()));
+                        List.of(),
+                        sizes.drops().withoutNulls()));
     }
 }

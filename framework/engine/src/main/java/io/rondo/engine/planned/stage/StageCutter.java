@@ -37,13 +37,15 @@ final class StageCutter {
     }
 
     GraphDraft cut() {
+        SieveCutter sieves = new SieveCutter(plan, graph, sizes.drops(), layouts);
         BitSet needed = plan.needed();
         needed.andNot(innerUnions());
         for (Step step : plan.steps()) {
             if (needed.get(step.id())) {
-                results[step.id()] = place(step);
+                results[step.id()] = sieves.after(step, place(step));
             }
         }
+        sieves.finish();
         return graph;
     }
 

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,6 +29,7 @@ final class StageDraft {
     final Set<Integer> outputs = new TreeSet<>();
     int tasks;
     int planner = PlanNode.NONE;
+    Optional<Integer> divider = Optional.empty();
 
     StageDraft(Stage.Kind kind, int head, int tasks) {
         this.kind = kind;
@@ -107,7 +109,8 @@ final class StageDraft {
                         .map(sent -> sent.withRanges(sent.boundaries(), physical.applyAsInt(sent.planner())))
                         .toList(),
                 List.copyOf(outputs),
-                physical.applyAsInt(planner));
+                physical.applyAsInt(planner),
+                divider.map(physical::applyAsInt));
     }
 
     private static List<Integer> indexes(Set<StageDraft> stages, Map<StageDraft, Integer> all) {

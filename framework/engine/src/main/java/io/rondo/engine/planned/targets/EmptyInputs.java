@@ -24,7 +24,7 @@ final class EmptyInputs {
     private final Function<String, Storage> storages;
     private final Map<Integer, Boolean> known = new HashMap<>();
 
-    /** @param files those that the job reads, by their input */
+    /** @param files those that the job reads, by their input; a directory among them is a pruned partition, and counts as having rows */
     EmptyInputs(
             JobPlan plan,
             Map<Integer, List<Found>> files,
@@ -50,7 +50,9 @@ final class EmptyInputs {
     private boolean isEmpty(Input<?, ?> input, List<Found> found) {
         // What a workflow passes on is a result, which may well be empty.
         return input.paths().stream().noneMatch(HiddenNames::isTemporary)
-                && found.stream().allMatch(file -> file.file().length() <= EarlierFiles.MAX_EMPTY_BYTES)
+                && found.stream()
+                        .allMatch(file ->
+                                !file.file().directory() && file.file().length() <= EarlierFiles.MAX_EMPTY_BYTES)
                 && found.stream().allMatch(file -> file.file().length() == 0 || isEmpty(input, file));
     }
 

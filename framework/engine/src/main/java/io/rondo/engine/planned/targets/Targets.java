@@ -15,6 +15,7 @@ import io.rondo.engine.planned.job.PositionUpdate;
 import io.rondo.engine.planned.job.Workload;
 import io.rondo.engine.planned.listing.InputFiles.Found;
 import io.rondo.engine.planned.listing.JobListing;
+import io.rondo.engine.planned.listing.PartitionPruning;
 import io.rondo.engine.planned.listing.ReplacedInput;
 import io.rondo.engine.planned.position.Move;
 import io.rondo.engine.planned.position.PositionPiece;
@@ -59,6 +60,9 @@ public final class Targets {
     private final FileDigests digests;
     private final Memories memories;
     private final KnownFiles files;
+
+    /** Of the inputs that are listed whole, by their numbers. */
+    private final Map<Integer, PartitionPruning> prunings = new TreeMap<>();
 
     /** Looks at nothing yet. */
     public Targets(DefinedJob job, Function<String, Storage> storages, PathResolution paths, Scope scope) {
@@ -149,7 +153,7 @@ public final class Targets {
             // A source may take its snapshot before the job runs, so the reservation would be too late a beginning.
             forSinks.put(JobPlan.BEGAN, job.began().toString());
         }
-        return new Workload(inputs, outputs, pieces, memos, replaced, forSinks);
+        return new Workload(withoutPruned(inputs), outputs, pieces, memos, replaced, forSinks);
     }
 
     /** Lets the engine recover the dead runs that are in the job's way. Returns whether it has finished one. */
@@ -253,12 +257,26 @@ public final class Targets {
         for (int number = 0; number < plan.inputs().size(); number++) {
             InputPlan<?, ?> input = plan.inputs().get(number);
             if (input.source().isEmpty() && !all.containsKey(number)) {
+                prunings.put(number, PartitionPruning.of(plan, number, settings));
+                // A retry is known by all files of its inputs, whatever it needs of them.
+                boolean needsAll = files.areRemembered() || !plan.runId().isEmpty();
                 all.put(
                         number,
-                        listing.of(input.files().orElseThrow().paths(), false).files());
+                        listing.of(input.paths(), false, needsAll ? PartitionPruning.NONE : prunings.get(number))
+                                .files());
             }
         }
         return new Workload.Inputs(all, news.newSplits());
+    }
+
+    private Workload.Inputs withoutPruned(Workload.Inputs listed) {
+        Map<Integer, List<Found>> read = new TreeMap<>(listed.files());
+        prunings.forEach((number, pruning) -> read.put(
+                number,
+                read.get(number).stream()
+                        .filter(found -> !pruning.prunes(found))
+                        .toList()));
+        return new Workload.Inputs(read, listed.newSplits());
     }
 
     private boolean replacesRows() {
@@ -273,7 +291,7 @@ public final class Targets {
     /** What the job would read. It looks at no output, and recovers no run. */
     public Preview preview() {
         increments.find(Purpose.EXPLAIN);
-        return new Preview(Workload.withoutOutputs(listInputs()), increments.news());
+        return new Preview(Workload.withoutOutputs(withoutPruned(listInputs())), increments.news());
     }
 
     /** The moves after which nothing is new to the job. It changes nothing, and recovers no run. */

@@ -59,6 +59,11 @@ public record InputPlan<K, V>(Origin<K, V> origin, Optional<TappedInput> tapped)
         return (origin instanceof Input<K, V> files ? files.format() : origin) instanceof FreshRows;
     }
 
+    public boolean mayHaveNullRows() {
+        return !((origin instanceof Input<K, V> files ? files.format() : origin) instanceof FreshRows rows)
+                || rows.allowsNullRows();
+    }
+
     /** The paths of its files; none if it reads a source. */
     public List<String> paths() {
         return files().map(Input::paths).orElse(List.of());

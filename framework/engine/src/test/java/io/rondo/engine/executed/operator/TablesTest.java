@@ -56,7 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TablesTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     private static final Shuffle SHUFFLE =
-            new Shuffle(0, 0, 0, Shuffle.Content.CHUNKS, 1, List.of(), -1, 2, Optional.empty(), false);
+            new Shuffle(0, 0, 0, Shuffle.Content.CHUNKS, 1, List.of(), -1, 2, Optional.empty(), false, false);
     private static final long ROOMY = 1 << 30;
 
     /** The rows that the last receiver has taken. */
@@ -340,13 +340,16 @@ class TablesTest {
         Function2<Object, Object, Object> function = TablesTest::result;
         Action.Join join = new Action.Join(type, null, null, null, null, function, false);
         List<Row> results = new ArrayList<>();
-        sent(left, layout, type.keepsLeft() ? Optional.empty() : Optional.of(keysOf(right, layout)))
+        Sent leftSide = sent(left, layout, type.keepsLeft() ? Optional.empty() : Optional.of(keysOf(right, layout)));
+        boolean givesRight = type == JoinType.INNER && left.size() % 2 == 0;
+        (givesRight ? rightSide : leftSide)
                 .giveTo(new BucketJoin(
                         join,
                         new JoinLayout(layout, layout, Optional.of(layout)),
+                        givesRight,
                         maxBytes,
                         host,
-                        rightSide.partition(),
+                        (givesRight ? leftSide : rightSide).partition(),
                         into(results, layout)));
         return results;
     }

@@ -14,6 +14,7 @@ import io.rondo.engine.planned.physical.Buffers;
 import io.rondo.engine.planned.physical.NodeDescription;
 import io.rondo.engine.planned.physical.PhysicalPlan;
 import io.rondo.engine.planned.physical.StageGraph;
+import io.rondo.engine.planned.stage.EarlyDrops;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.ObjectStep;
 import io.rondo.engine.planned.stage.PhysicalPlanner;
@@ -80,7 +81,14 @@ class DriverTest {
                 Collections.nCopies(plan.steps().size(), new JobSizes.StepSize(1, 1, List.of()));
         PhysicalPlan physical = PhysicalPlanner.plan(
                         plan,
-                        new JobSizes(List.of(1), sizes, new Buffers(0, 1 << 20, 16), List.of(objectSteps), Set.of()))
+                        new JobSizes(
+                                List.of(1),
+                                sizes,
+                                new Buffers(0, 1 << 20, 16),
+                                List.of(objectSteps),
+                                Set.of(),
+                                EarlyDrops.NONE,
+                                Set.of()))
                 .physical();
         Wire<PhysicalPlan> wire = Wire.of(PhysicalPlan.class);
         assertEquals(physical, wire.decode(wire.encode(physical)));

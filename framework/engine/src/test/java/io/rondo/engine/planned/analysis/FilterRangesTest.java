@@ -90,7 +90,9 @@ class FilterRangesTest {
         assertRanges("text = \"a\"", row -> "a".equals(row.text()));
         assertRanges("(text <> \"a\" or null)", row -> !Objects.equals(row.text(), "a"));
         assertRanges("day is null or day < 2025-01-01", row -> FIRST.isAfter(row.day()));
-        assertRanges("text is null or id > 1", row -> row.text().endsWith("a") && row.id() > 1);
+        assertRanges(
+                "text is null or text ends with \"a\" and id > 1",
+                row -> row.text().endsWith("a") && row.id() > 1);
     }
 
     @Test
@@ -144,7 +146,7 @@ class FilterRangesTest {
                 row -> row.text().startsWith("ab"));
         assertRanges("text is null or id > 1", row -> !row.text().isBlank() && row.id() > 1);
         assertRanges("text is null or id > 1", row -> row.text().trim().equals("a") && row.id() > 1);
-        assertRanges("true", row -> row.text().contains("a"));
+        assertRanges("text is null or text contains \"a\"", row -> row.text().contains("a"));
         assertRanges(
                 "text is null or text = \"a\" or text = \"b\"",
                 row -> Set.of("b", "a").contains(row.text()));

@@ -17,6 +17,7 @@ import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.sampling.KeySampler;
 import io.rondo.engine.planned.JobSubmitter;
 import io.rondo.engine.planned.physical.Stage;
+import io.rondo.engine.planned.stage.EarlyDrops;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.Layouts;
 import io.rondo.engine.planned.stage.PhysicalPlanner;
@@ -117,7 +118,13 @@ class FewerTasksTest {
         JobPlan plan = Plans.define((all, args) -> steps.apply(all.read(sales)).write(Text.table("out")), List.of());
         FileSlice file = new FileSlice("file:/in", "", 0, megabytes << 20, megabytes << 20, List.of());
         JobSizes sizes = SizeEstimates.of(
-                new StatefulSteps(plan), List.of(List.of(new InputSplit(0, List.of(file)))), reducers, 0, 0, List.of());
+                new StatefulSteps(plan),
+                List.of(List.of(new InputSplit(0, List.of(file)))),
+                reducers,
+                0,
+                0,
+                List.of(),
+                EarlyDrops.NONE);
         List<Stage> stages = PhysicalPlanner.plan(
                         plan, new FewerTasks(plan, new Layouts(plan, List.of()), reducers).partitions(sizes))
                 .stages();

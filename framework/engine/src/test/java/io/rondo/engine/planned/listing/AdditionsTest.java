@@ -49,7 +49,12 @@ class AdditionsTest {
     }
 
     private int count(Storage storage, String path) throws IOException {
-        return new InputFiles(uri -> storage, new PathResolution(true)::uri, new BucketOutputs.Versions(), true)
+        return new InputFiles(
+                        uri -> storage,
+                        new PathResolution(true)::uri,
+                        new BucketOutputs.Versions(),
+                        true,
+                        PartitionPruning.NONE)
                 .of(lake + "/" + path)
                 .size();
     }

@@ -51,6 +51,8 @@ class StageGraphTest {
                         sizes,
                         new Buffers(100, 1 << 20, Buffers.USUAL_BUCKETS),
                         onObjects,
+                        Set.of(),
+                        EarlyDrops.NONE,
                         Set.of()));
     }
 

@@ -29,7 +29,7 @@ public final class AvroInput<R> extends RowInput<R> {
     }
 
     @Override
-    protected boolean allowsNullRows() {
+    public boolean allowsNullRows() {
         return true;
     }
 }

@@ -6,11 +6,15 @@ import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.RecordReader;
 import io.rondo.engine.data.batch.FreshRows;
+import io.rondo.engine.data.batch.Ranges;
 import io.rondo.engine.planned.io.NamedColumns;
 import io.rondo.engine.recorded.reject.RejectingFormat;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * A format whose values are records and whose keys are positions. It reports bad data as {@link WatchedFile} does.
@@ -37,15 +41,32 @@ public abstract class RowInput<R> implements InputFormat<Long, R>, RejectingForm
 
     @Override
     public final List<String> unreadColumns(InputFile file, FileSlice whole) throws IOException {
-        return names(new WatchedFile(format, file, whole), whole, type.withDefaults(DirectoryColumns.of(whole.uri())))
-                .stream()
+        return namesIn(file, whole).stream()
                 .filter(name -> !name.isBlank() && type.fieldOf(name) < 0)
                 .toList();
     }
 
-    /** Whether {@link SliceBatches#hasNullRows} may be true. */
-    protected boolean allowsNullRows() {
-        return false;
+    private List<String> namesIn(InputFile file, FileSlice whole) throws IOException {
+        return names(new WatchedFile(format, file, whole), whole, type.withDefaults(DirectoryColumns.of(whole.uri())));
+    }
+
+    @Override
+    public final Map<Integer, Ranges.Span> directoryValues(String uri) {
+        RowType<R> columns = type.withDefaults(DirectoryColumns.of(uri));
+        Map<Integer, Ranges.Span> values = new HashMap<>();
+        for (int field = 0; field < columns.fields().size() && !type.converts(); field++) {
+            if (columns.hasDefault(field) && !columns.refusesAbsent(field)) {
+                values.put(field, Ranges.Span.of(columns.absent(field)));
+            }
+        }
+        return values;
+    }
+
+    /** Columns without names go by their positions, and so may be any. */
+    @Override
+    public final boolean hasOwnColumn(InputFile file, FileSlice whole, Set<Integer> components) throws IOException {
+        List<String> names = namesIn(file, whole);
+        return names.isEmpty() || names.stream().map(type::fieldOf).anyMatch(components::contains);
     }
 
     /** Whether {@link SliceBatches#skipOutside} may have an effect. */

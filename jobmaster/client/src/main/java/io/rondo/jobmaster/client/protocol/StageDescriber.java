@@ -121,6 +121,7 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
             case BUCKET_JOIN -> "hash";
             case CHOOSE_JOIN -> "choose strategy";
             case CHOOSE_RANGES -> "choose key ranges";
+            case CHOOSE_SHARES -> "divide partitions";
             case SEND -> TO_SHUFFLE;
             default -> "";
         };
@@ -181,8 +182,8 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
     /** The number of the stage that runs a join unless its planning stage chooses the broadcast. */
     private int mergingStage(PlanNode hashJoin) {
         return graph.stages().stream()
-                .filter(stage ->
-                        stage.planner() == hashJoin.branch().orElseThrow().planner())
+                .filter(stage -> stage.kind() == Stage.Kind.REDUCE
+                        && stage.planner() == hashJoin.branch().orElseThrow().planner())
                 .mapToInt(numbers::of)
                 .findFirst()
                 .orElse(Feed.ALWAYS);

@@ -14,6 +14,7 @@ import io.rondo.api.Reducer;
 import io.rondo.api.Text;
 import io.rondo.base.wire.Wire;
 import io.rondo.engine.planned.physical.Buffers;
+import io.rondo.engine.planned.stage.EarlyDrops;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.ObjectStep;
 import io.rondo.engine.planned.stage.PhysicalPlanner;
@@ -47,6 +48,8 @@ class StageDescriberTest {
                 plan.steps().stream()
                         .map(step -> new ObjectStep(step.id(), false, "of the test"))
                         .toList(),
+                Set.of(),
+                EarlyDrops.NONE,
                 Set.of());
         return new StageNumbers(PhysicalPlanner.plan(plan, sizes)).specs();
     }
