@@ -45,4 +45,32 @@ final class Query10 {
                                 c.comment()))
                 .top(20, Row::revenue);
     }
+
+    record Placed(Customer customer, Order order) {}
+
+    record Item(Placed placed, LineItem line) {}
+
+    record Joined(Item item, Nation nation) {
+        Group group() {
+            Customer c = item.placed().customer();
+            return new Group(c.key(), c.name(), c.balance(), nation.name(), c.address(), c.phone(), c.comment());
+        }
+    }
+
+    record Group(long key, String name, double balance, String nation, String address, String phone, String comment) {}
+
+    static Dataset<?, Row> asInSql(Tables tables) {
+        Days quarter = Days.monthsFrom(1993, 10, 3);
+        return tables.customers()
+                .join(tables.orders(), Customer::key, Order::customer, Placed::new)
+                .join(tables.lineItems(), p -> p.order().key(), LineItem::order, Item::new)
+                .join(tables.nations(), i -> i.placed().customer().nation(), Nation::key, Joined::new)
+                .filter(j -> quarter.contains(j.item().placed().order().date())
+                        && j.item().line().returnFlag().equals("R"))
+                .groupBy(Joined::group)
+                .aggregate(sum((Joined j) -> j.item().line().revenue()))
+                .mapWithKey((c, revenue) -> new Row(
+                        c.key(), c.name(), revenue, c.balance(), c.nation(), c.address(), c.phone(), c.comment()))
+                .top(20, Row::revenue);
+    }
 }

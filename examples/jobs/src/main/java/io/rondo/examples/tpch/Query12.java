@@ -43,4 +43,24 @@ final class Query12 {
     private static boolean isUrgent(Order order) {
         return order.priority().equals("1-URGENT") || order.priority().equals("2-HIGH");
     }
+
+    record Joined(Order order, LineItem item) {}
+
+    static Dataset<?, Row> asInSql(Tables tables) {
+        Days year = Days.monthsFrom(1994, 1, 12);
+        var urgent = sum((Joined j) -> isUrgent(j.order()) ? 1L : 0L);
+        var all = count();
+        return tables.orders()
+                .join(tables.lineItems(), Order::key, LineItem::order, Joined::new)
+                .filter(j -> (j.item().shipMode().equals("MAIL")
+                                || j.item().shipMode().equals("SHIP"))
+                        && j.item().late()
+                        && j.item().shipDate().isBefore(j.item().commitDate())
+                        && year.contains(j.item().receiptDate()))
+                .groupBy(j -> j.item().shipMode())
+                .aggregate(
+                        List.of(urgent, all),
+                        (mode, group) -> new Row(mode, group.get(urgent), group.get(all) - group.get(urgent)))
+                .sorted();
+    }
 }

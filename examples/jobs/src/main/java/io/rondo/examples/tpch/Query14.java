@@ -29,4 +29,19 @@ final class Query14 {
                         List.of(promoted, all),
                         sums -> new Row(sums.get(all) == null ? null : 100 * sums.get(promoted) / sums.get(all)));
     }
+
+    record Joined(LineItem item, Part part) {}
+
+    static Dataset<?, Row> asInSql(Tables tables) {
+        Days month = Days.monthsFrom(1995, 9, 1);
+        var promoted =
+                sum((Joined j) -> j.part().type().startsWith("PROMO") ? j.item().revenue() : 0);
+        var all = sum((Joined j) -> j.item().revenue());
+        return tables.lineItems()
+                .join(tables.parts(), LineItem::part, Part::key, Joined::new)
+                .filter(j -> month.contains(j.item().shipDate()))
+                .aggregate(
+                        List.of(promoted, all),
+                        sums -> new Row(sums.get(all) == null ? null : 100 * sums.get(promoted) / sums.get(all)));
+    }
 }

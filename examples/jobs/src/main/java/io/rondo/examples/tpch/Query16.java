@@ -27,15 +27,19 @@ final class Query16 {
                 .filter(part -> sizes.contains(part.size())
                         && !part.brand().equals("Brand#45")
                         && !part.type().startsWith("MEDIUM POLISHED"));
-        var criticised =
-                tables.suppliers().filter(supplier -> Comments.mention(supplier.comment(), "Customer", "Complaints"));
-        return tables.supplies()
+        var offers = tables.supplies()
                 .join(
                         parts,
                         Supply::part,
                         Part::key,
-                        (supply, part) -> new Offer(part.brand(), part.type(), part.size(), supply.supplier()))
-                .antiJoin(criticised, Offer::supplier, Supplier::key)
+                        (supply, part) -> new Offer(part.brand(), part.type(), part.size(), supply.supplier()));
+        return withoutComplaints(offers, tables);
+    }
+
+    private static Dataset<?, Row> withoutComplaints(Dataset<?, Offer> offers, Tables tables) {
+        var criticised =
+                tables.suppliers().filter(supplier -> Comments.mention(supplier.comment(), "Customer", "Complaints"));
+        return offers.antiJoin(criticised, Offer::supplier, Supplier::key)
                 .groupBy(offer -> new Group(offer.brand(), offer.type(), offer.size()))
                 .aggregate(countDistinct(Offer::supplier))
                 .mapWithKey((key, suppliers) -> new Row(key.brand(), key.type(), key.size(), suppliers))
@@ -43,5 +47,19 @@ final class Query16 {
                         .thenAsc(Row::brand)
                         .thenAsc(Row::type)
                         .thenAsc(Row::size));
+    }
+
+    static Dataset<?, Row> asInSql(Tables tables) {
+        Set<Integer> sizes = Set.of(49, 14, 23, 45, 19, 3, 36, 9);
+        var offers = tables.supplies()
+                .join(
+                        tables.parts(),
+                        Supply::part,
+                        Part::key,
+                        (supply, part) -> new Offer(part.brand(), part.type(), part.size(), supply.supplier()))
+                .filter(o -> !o.brand().equals("Brand#45")
+                        && !o.type().startsWith("MEDIUM POLISHED")
+                        && sizes.contains(o.size()));
+        return withoutComplaints(offers, tables);
     }
 }

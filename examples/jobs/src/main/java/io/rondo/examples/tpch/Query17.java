@@ -26,10 +26,25 @@ final class Query17 {
                         LineItem::part,
                         Part::key,
                         (item, part) -> new Sale(item.part(), item.quantity(), item.price()));
+        return ofSmall(sales);
+    }
+
+    private static Dataset<?, Row> ofSmall(Dataset<?, Sale> sales) {
         var meanQuantity =
                 sales.groupBy(Sale::part).aggregate(mean(Sale::quantity)).lookup();
         return sales.filter(sale -> sale.quantity() < 0.2 * meanQuantity.get(sale.part()))
                 .aggregate(sum(Sale::price))
                 .map(total -> new Row(total == null ? null : total / YEARS_OF_DATA));
+    }
+
+    record Joined(LineItem item, Part part) {}
+
+    static Dataset<?, Row> asInSql(Tables tables) {
+        return ofSmall(tables.lineItems()
+                .join(tables.parts(), LineItem::part, Part::key, Joined::new)
+                .filter(j -> j.part().brand().equals("Brand#23")
+                        && j.part().container().equals("MED BOX"))
+                .map(j ->
+                        new Sale(j.item().part(), j.item().quantity(), j.item().price())));
     }
 }

@@ -39,4 +39,37 @@ final class Query18 {
                 .orderBy(desc(Row::price).thenAsc(Row::date))
                 .limit(100);
     }
+
+    record Placed(Customer customer, Order order) {}
+
+    record Item(String name, long customer, long order, LocalDate date, double price, double quantity) {}
+
+    record Group(String name, long customer, long order, LocalDate date, double price) {}
+
+    static Dataset<?, Row> asInSql(Tables tables) {
+        var large = tables.lineItems()
+                .groupBy(LineItem::order)
+                .aggregate(sum(LineItem::quantity))
+                .filter(quantity -> quantity > 300);
+        return tables.customers()
+                .join(tables.orders(), Customer::key, Order::customer, Placed::new)
+                .join(
+                        tables.lineItems(),
+                        p -> p.order().key(),
+                        LineItem::order,
+                        (p, item) -> new Item(
+                                p.customer().name(),
+                                p.customer().key(),
+                                p.order().key(),
+                                p.order().date(),
+                                p.order().totalPrice(),
+                                item.quantity()))
+                .keyBy(Item::order)
+                .semiJoin(large)
+                .groupBy(i -> new Group(i.name(), i.customer(), i.order(), i.date(), i.price()))
+                .aggregate(sum(Item::quantity))
+                .mapWithKey((g, quantity) -> new Row(g.name(), g.customer(), g.order(), g.date(), g.price(), quantity))
+                .orderBy(desc(Row::price).thenAsc(Row::date))
+                .limit(100);
+    }
 }

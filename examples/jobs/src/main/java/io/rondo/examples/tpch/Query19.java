@@ -40,4 +40,27 @@ final class Query19 {
                 .aggregate(sum(Sale::revenue))
                 .map(Row::new);
     }
+
+    record Joined(LineItem item, Part part) {
+        boolean is(String brand, Kind kind) {
+            return part.brand().equals(brand)
+                    && kind.includes(part)
+                    && item.quantity() >= kind.minQuantity()
+                    && item.quantity() <= kind.minQuantity() + 10;
+        }
+    }
+
+    static Dataset<?, Row> asInSql(Tables tables) {
+        Kind small = KINDS_BY_BRAND.get("Brand#12");
+        Kind medium = KINDS_BY_BRAND.get("Brand#23");
+        Kind large = KINDS_BY_BRAND.get("Brand#34");
+        return tables.lineItems()
+                .join(tables.parts(), LineItem::part, Part::key, Joined::new)
+                .filter(j -> (j.is("Brand#12", small) || j.is("Brand#23", medium) || j.is("Brand#34", large))
+                        && (j.item().shipMode().equals("AIR")
+                                || j.item().shipMode().equals("AIR REG"))
+                        && j.item().shipInstructions().equals("DELIVER IN PERSON"))
+                .aggregate(sum((Joined j) -> j.item().revenue()))
+                .map(Row::new);
+    }
 }

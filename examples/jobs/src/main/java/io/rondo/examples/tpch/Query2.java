@@ -62,4 +62,53 @@ final class Query2 {
                         .thenAsc(Row::part))
                 .limit(100);
     }
+
+    record Offered(Part part, Supply supply) {}
+
+    record Sold(Offered offered, Supplier supplier) {}
+
+    record Located(Sold sold, Nation nation) {}
+
+    record Joined(Located located, Region region) {
+        Part part() {
+            return located.sold().offered().part();
+        }
+
+        double cost() {
+            return located.sold().offered().supply().cost();
+        }
+
+        Row row() {
+            Supplier s = located.sold().supplier();
+            return new Row(
+                    s.balance(),
+                    s.name(),
+                    located.nation().name(),
+                    part().key(),
+                    part().manufacturer(),
+                    s.address(),
+                    s.phone(),
+                    s.comment());
+        }
+    }
+
+    static Dataset<?, Row> asInSql(Tables tables) {
+        var offers = tables.parts()
+                .join(tables.supplies(), Part::key, Supply::part, Offered::new)
+                .join(tables.suppliers(), o -> o.supply().supplier(), Supplier::key, Sold::new)
+                .join(tables.nations(), s -> s.supplier().nation(), Nation::key, Located::new)
+                .join(tables.regions(), l -> l.nation().region(), Region::key, Joined::new)
+                .filter(j -> j.part().size() == 15
+                        && j.part().type().endsWith("BRASS")
+                        && j.region().name().equals("EUROPE"));
+        var lowestCost =
+                offers.groupBy(j -> j.part().key()).aggregate(min(Joined::cost)).lookup();
+        return offers.filter(j -> j.cost() == lowestCost.get(j.part().key()))
+                .map(Joined::row)
+                .orderBy(desc(Row::balance)
+                        .thenAsc(Row::nation)
+                        .thenAsc(Row::supplier)
+                        .thenAsc(Row::part))
+                .limit(100);
+    }
 }

@@ -31,14 +31,18 @@ final class Query21 {
                 .filter(order -> order.status().equals("F"))
                 .semiJoin(lateItems, Order::key, LineItem::order);
 
+        return culprits(tables.lineItems().semiJoin(delayed, LineItem::order, Order::key), suppliers);
+    }
+
+    /** @param ofDelayed all items of the delayed orders, by their order */
+    private static Dataset<?, Row> culprits(Dataset<Long, LineItem> ofDelayed, Dataset<Long, String> suppliers) {
         // There is a single supplier if the smallest key is also the largest, which is cheaper than a distinct count.
         var first = min(LineItem::supplier);
         var last = max(LineItem::supplier);
         var firstLate = min(Query21::supplierIfLate);
         var lastLate = max(Query21::supplierIfLate);
         var late = count(Query21::supplierIfLate);
-        return tables.lineItems()
-                .semiJoin(delayed, LineItem::order, Order::key)
+        return ofDelayed
                 .byKey()
                 .aggregate(
                         List.of(first, last, firstLate, lastLate, late),
@@ -60,5 +64,25 @@ final class Query21 {
     /** Null for an item that came in time, so that aggregates skip it. */
     private static Long supplierIfLate(LineItem item) {
         return item.late() ? item.supplier() : null;
+    }
+
+    record Sent(Supplier supplier, LineItem item) {}
+
+    record Ordered(Sent sent, Order order) {}
+
+    record Joined(Ordered ordered, Nation nation) {}
+
+    static Dataset<?, Row> asInSql(Tables tables) {
+        var delayed = tables.suppliers()
+                .join(tables.lineItems(), Supplier::key, LineItem::supplier, Sent::new)
+                .join(tables.orders(), s -> s.item().order(), Order::key, Ordered::new)
+                .join(tables.nations(), o -> o.sent().supplier().nation(), Nation::key, Joined::new)
+                .filter(j -> j.ordered().order().status().equals("F")
+                        && j.ordered().sent().item().late()
+                        && j.nation().name().equals("SAUDI ARABIA"))
+                .keyBy(j -> j.ordered().order().key());
+        return culprits(
+                tables.lineItems().keyBy(LineItem::order).semiJoin(delayed),
+                tables.suppliersOf("SAUDI ARABIA").keyBy(Supplier::key).map(Supplier::name));
     }
 }

@@ -42,4 +42,28 @@ final class Query3 {
                 .sortedBy(row -> new Rank(row.revenue(), row.date()))
                 .limit(10);
     }
+
+    record Placed(Customer customer, Order order) {}
+
+    record Joined(Placed placed, LineItem item) {
+        Order order() {
+            return placed.order();
+        }
+    }
+
+    static Dataset<?, Row> asInSql(Tables tables) {
+        LocalDate day = LocalDate.of(1995, 3, 15);
+        return tables.customers()
+                .join(tables.orders(), Customer::key, Order::customer, Placed::new)
+                .join(tables.lineItems(), p -> p.order().key(), LineItem::order, Joined::new)
+                .filter(j -> j.placed().customer().segment().equals("BUILDING")
+                        && j.order().date().isBefore(day)
+                        && j.item().shipDate().isAfter(day))
+                .groupBy(j ->
+                        new Group(j.order().key(), j.order().date(), j.order().shipPriority()))
+                .aggregate(sum((Joined j) -> j.item().revenue()))
+                .mapWithKey((key, revenue) -> new Row(key.order(), revenue, key.date(), key.priority()))
+                .sortedBy(row -> new Rank(row.revenue(), row.date()))
+                .limit(10);
+    }
 }

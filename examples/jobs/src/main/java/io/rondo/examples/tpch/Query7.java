@@ -4,6 +4,7 @@ import static io.rondo.api.Aggregates.sum;
 
 import io.rondo.api.Dataset;
 import io.rondo.formats.row.Column;
+import java.time.LocalDate;
 
 /** Volume shipping: the revenue from goods that went between France and Germany, by direction and year. */
 final class Query7 {
@@ -62,6 +63,47 @@ final class Query7 {
                 .filter(row -> !row.from().equals(row.to()))
                 .groupBy(row -> new Group(row.from(), row.to(), row.year()))
                 .aggregate(sum(Row::revenue))
+                .mapWithKey((key, revenue) -> new Row(key.from(), key.to(), key.year(), revenue))
+                .sorted();
+    }
+
+    record Sent(long seller, long next, LocalDate day, double revenue) {}
+
+    record Joined(String from, String to, long buyer, LocalDate day, double revenue) {}
+
+    static Dataset<?, Row> asInSql(Tables tables) {
+        Days years = Days.monthsFrom(1995, 1, 24);
+        return tables.suppliers()
+                .join(
+                        tables.lineItems(),
+                        Supplier::key,
+                        LineItem::supplier,
+                        (s, item) -> new Sent(s.nation(), item.order(), item.shipDate(), item.revenue()))
+                .join(
+                        tables.orders(),
+                        Sent::next,
+                        Order::key,
+                        (s, o) -> new Sent(s.seller(), o.customer(), s.day(), s.revenue()))
+                .join(
+                        tables.customers(),
+                        Sent::next,
+                        Customer::key,
+                        (s, c) -> new Sent(s.seller(), c.nation(), s.day(), s.revenue()))
+                .join(
+                        tables.nations(),
+                        Sent::seller,
+                        Nation::key,
+                        (s, n) -> new Joined(n.name(), null, s.next(), s.day(), s.revenue()))
+                .join(
+                        tables.nations(),
+                        Joined::buyer,
+                        Nation::key,
+                        (j, n) -> new Joined(j.from(), n.name(), j.buyer(), j.day(), j.revenue()))
+                .filter(j -> ((j.from().equals("FRANCE") && j.to().equals("GERMANY"))
+                                || (j.from().equals("GERMANY") && j.to().equals("FRANCE")))
+                        && years.contains(j.day()))
+                .groupBy(j -> new Group(j.from(), j.to(), j.day().getYear()))
+                .aggregate(sum(Joined::revenue))
                 .mapWithKey((key, revenue) -> new Row(key.from(), key.to(), key.year(), revenue))
                 .sorted();
     }

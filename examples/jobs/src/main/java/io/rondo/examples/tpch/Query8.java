@@ -41,4 +41,52 @@ final class Query8 {
                 .mapWithKey(Row::new)
                 .sorted();
     }
+
+    record Item(Part part, LineItem line) {}
+
+    record Sold(Item item, Supplier supplier) {}
+
+    record Ordered(Sold sold, Order order) {}
+
+    record Bought(Ordered ordered, Customer customer) {}
+
+    record To(Bought bought, Nation nation) {}
+
+    record From(To to, Nation nation) {}
+
+    record Joined(From from, Region region) {
+        Ordered ordered() {
+            return from.to().bought().ordered();
+        }
+
+        Volume volume() {
+            double revenue = ordered().sold().item().line().revenue();
+            return new Volume(
+                    ordered().order().date().getYear(), from.nation().name().equals("BRAZIL") ? revenue : 0, revenue);
+        }
+    }
+
+    static Dataset<?, Row> asInSql(Tables tables) {
+        Days years = Days.monthsFrom(1995, 1, 24);
+        return tables.parts()
+                .join(tables.lineItems(), Part::key, LineItem::part, Item::new)
+                .join(tables.suppliers(), i -> i.line().supplier(), Supplier::key, Sold::new)
+                .join(tables.orders(), s -> s.item().line().order(), Order::key, Ordered::new)
+                .join(tables.customers(), o -> o.order().customer(), Customer::key, Bought::new)
+                .join(tables.nations(), b -> b.customer().nation(), Nation::key, To::new)
+                .join(
+                        tables.nations(),
+                        t -> t.bought().ordered().sold().supplier().nation(),
+                        Nation::key,
+                        From::new)
+                .join(tables.regions(), f -> f.to().nation().region(), Region::key, Joined::new)
+                .filter(j -> j.region().name().equals("AMERICA")
+                        && years.contains(j.ordered().order().date())
+                        && j.ordered().sold().item().part().type().equals("ECONOMY ANODIZED STEEL"))
+                .map(Joined::volume)
+                .groupBy(Volume::year)
+                .aggregate(sum(Volume::brazilian), sum(Volume::all), (brazilian, all) -> brazilian / all)
+                .mapWithKey(Row::new)
+                .sorted();
+    }
 }

@@ -15,22 +15,24 @@ import java.util.List;
  *
  * <pre>
  * tpch generate SCALE DIR [--decimals]
- * tpch QUERY DIR OUTPUT [--format parquet|csv] [--decimals]
+ * tpch QUERY DIR OUTPUT [--format parquet|csv] [--decimals] [--sql-order]
  * tpch convert DIR OUTPUT
  * </pre>
  *
  * A table is DIR/NAME or DIR/NAME.parquet; as CSV it is DIR/NAME.tbl, with a header and | between the columns. Money is
- * doubles, unless {@code --decimals} has it written as decimals, or computed with them in queries 1 and 6.
+ * doubles, unless {@code --decimals} has it written as decimals, or computed with them in queries 1 and 6. {@code --sql-order} runs the form that joins the tables in the order of its
+ * FROM clause, and has its conditions last.
  */
 public final class Tpch implements Program {
     private static final String USAGE =
-            " Say tpch generate SCALE DIR [--decimals], tpch 1..22 DIR OUTPUT [--format csv] [--decimals],"
+            " Say tpch generate SCALE DIR [--decimals], tpch 1..22 DIR OUTPUT [--format csv] [--decimals] [--sql-order],"
                     + " or tpch convert DIR OUTPUT.";
 
     @Override
     public void define(Plan plan, Args args) {
         List<String> words = new ArrayList<>(args.words());
         boolean decimals = words.remove("--decimals");
+        boolean asInSql = words.remove("--sql-order");
         boolean csv = removeFormat(words).equals("csv");
         for (String word : words) {
             if (word.startsWith("--")) {
@@ -58,7 +60,9 @@ public final class Tpch implements Program {
             }
             default -> {
                 Tables tables = new Tables(plan, words.get(1), csv);
-                var answer = decimals ? exactQuery(action, tables) : query(action, tables);
+                var answer = decimals
+                        ? exactQuery(action, tables)
+                        : asInSql ? queryAsInSql(action, tables) : query(action, tables);
                 answer.write(Csv.rows(output));
             }
         }
@@ -89,6 +93,28 @@ public final class Tpch implements Program {
             case "21" -> Query21.of(tables);
             case "22" -> Query22.of(tables);
             default -> throw new IllegalPlan("There is no query " + number + "." + USAGE);
+        };
+    }
+
+    /** The others have one table in each FROM clause, or one order only. */
+    private static Dataset<?, ? extends Record> queryAsInSql(String number, Tables tables) {
+        return switch (number) {
+            case "2" -> Query2.asInSql(tables);
+            case "3" -> Query3.asInSql(tables);
+            case "5" -> Query5.asInSql(tables);
+            case "7" -> Query7.asInSql(tables);
+            case "8" -> Query8.asInSql(tables);
+            case "9" -> Query9.asInSql(tables);
+            case "10" -> Query10.asInSql(tables);
+            case "11" -> Query11.asInSql(tables);
+            case "12" -> Query12.asInSql(tables);
+            case "14" -> Query14.asInSql(tables);
+            case "16" -> Query16.asInSql(tables);
+            case "17" -> Query17.asInSql(tables);
+            case "18" -> Query18.asInSql(tables);
+            case "19" -> Query19.asInSql(tables);
+            case "21" -> Query21.asInSql(tables);
+            default -> query(number, tables);
         };
     }
 
