@@ -391,6 +391,7 @@ final class PlanRecorder implements Plan {
             addOutput(JobPlan.OF_SHOW, true, none, StepTypes.unknown("No records are written."), Optional.empty());
         }
         rejects.finish();
+        new ProjectionSteps(steps).finish(this, traced);
         settings.keySet().stream()
                 .filter(key -> key.equals(SettingKey.RUN_ID.key())
                         || key.equals(JobPlan.BEGAN)

@@ -65,6 +65,10 @@ record FunctionUse(BitSet read, boolean returned, boolean escapes, BitSet wrappe
             return whole(record);
         } else if (function instanceof ColumnFunction declared) {
             return of(declared, record);
+        } else if (function instanceof ColumnFunction.Several several) {
+            BitSet read = new BitSet();
+            several.read().forEach(read::set);
+            return new FunctionUse(read, false, false, new BitSet());
         }
         Class<?> type = function instanceof Class<?> given ? given : function.getClass();
         SerializedLambda lambda = LambdaBody.serialized(function);
@@ -96,12 +100,17 @@ record FunctionUse(BitSet read, boolean returned, boolean escapes, BitSet wrappe
 
     /** The same for any subject. The answer is not kept. */
     static FunctionUse of(Object function, int parameter, Subject subject) {
+        return of(function, parameter, subject, null);
+    }
+
+    /** @param asked takes the calls of the record's methods, which are then not followed; or null */
+    static FunctionUse of(Object function, int parameter, Subject subject, AskedColumns asked) {
         Class<?> record = subject.record();
         Class<?> type = function instanceof Class<?> given ? given : function.getClass();
         SerializedLambda lambda = LambdaBody.serialized(function);
         Class<?> receiver = lambda == null ? type : receiverOf(lambda, type);
         CallGraph calls = new CallGraph();
-        RecordTracer tracer = new RecordTracer(calls, subject);
+        RecordTracer tracer = new RecordTracer(calls, subject, asked);
         boolean called = false;
         boolean returned = false;
         try {

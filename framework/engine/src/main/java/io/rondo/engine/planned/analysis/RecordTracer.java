@@ -25,7 +25,6 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
-import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
@@ -60,6 +59,7 @@ final class RecordTracer {
 
     private final CallGraph calls;
     private final Subject subject;
+    private final AskedColumns asked;
     private final Class<?> record;
     private final String recordName;
     private final Map<String, Integer> fields = new HashMap<>();
@@ -77,7 +77,8 @@ final class RecordTracer {
     private boolean hasHandlers;
     private boolean hasIgnored;
 
-    RecordTracer(CallGraph calls, Subject subject) {
+    RecordTracer(CallGraph calls, Subject subject, AskedColumns asked) {
+        this.asked = asked;
         this.calls = calls;
         this.subject = subject;
         this.record = subject.record();
@@ -119,6 +120,10 @@ final class RecordTracer {
         boolean onRecord = argument == 0 && call.getOpcode() != Opcodes.INVOKESTATIC;
         if (argument == 0 && call.owner.equals("java/util/Objects") && NULL_TESTS.contains(call.name)) {
             return call.desc.endsWith(")Z") ? Kind.OTHER : kind;
+        }
+        if (onRecord && asked != null) {
+            asked.note(call);
+            return Kind.OTHER;
         }
         if (onRecord && call.name.equals("getClass") && call.desc.equals("()Ljava/lang/Class;")) {
             return Kind.OTHER;
@@ -171,13 +176,7 @@ final class RecordTracer {
     /** The component of a generated row that {@code get("name")} or {@code get("name", Type.class)} reads. */
     private int askedColumn(MethodInsnNode call) {
         UnknownCode.require(call.name.equals("get"));
-        AbstractInsnNode at = call;
-        Object first = null;
-        for (int left = Type.getArgumentTypes(call.desc).length; left > 0; left--) {
-            at = at.getPrevious(); // a label, where two branches meet
-            UnknownCode.require(at instanceof LdcInsnNode);
-            first = ((LdcInsnNode) at).cst;
-        }
+        Object first = AskedColumns.firstOfConstants(call);
         UnknownCode.require(
                 first instanceof String name && RowClassWriter.isComponentName(name) && fields.containsKey(name));
         return fields.get((String) first);

@@ -43,12 +43,16 @@ public final class GeneratedRows {
         return message.replaceAll(" \\(" + Row.class.getSimpleName() + "_\\w+\\)", "");
     }
 
-    private static Class<?> define(String name, Schema schema) {
+    static void checkWidth(Schema schema) {
         int width = schema.members().size();
         if (width == 0 || width > RowClassWriter.MAX_COMPONENTS) {
             throw new IllegalPlan(
                     "A row has from 1 to " + RowClassWriter.MAX_COMPONENTS + " columns, not " + width + ".");
         }
+    }
+
+    private static Class<?> define(String name, Schema schema) {
+        checkWidth(schema);
         boolean sampled = schema.isSampled();
         List<Class<?>> nested = new ArrayList<>();
         List<RowClassWriter.Part> parts = new ArrayList<>();

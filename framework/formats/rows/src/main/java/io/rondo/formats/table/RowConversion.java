@@ -1,6 +1,7 @@
 package io.rondo.formats.table;
 
 import io.rondo.api.Function1;
+import io.rondo.api.IllegalPlan;
 import io.rondo.engine.data.bytecode.Stateless;
 import io.rondo.engine.data.codec.ColumnFunction;
 import io.rondo.formats.json.EmbeddedJson;
@@ -64,7 +65,7 @@ final class RowConversion implements BinaryOperator<Object>, Stateless {
                 -1);
     }
 
-    private static UnaryOperator<Object> converter(ColumnType from, ColumnType to) {
+    static UnaryOperator<Object> converter(ColumnType from, ColumnType to) {
         UnaryOperator<Object> ofValue;
         if (isDocument(from) && !isDocument(to)) {
             ofValue = value -> JSON.get().read((String) value, to);
@@ -112,11 +113,22 @@ final class RowConversion implements BinaryOperator<Object>, Stateless {
         return sources[field] >= 0
                 && !from.converts()
                 && !to.converts()
-                && to.fields().get(field).type() instanceof ScalarType scalar
+                && isSame(
+                        from.fields().get(sources[field]).type(),
+                        to.fields().get(field).type());
+    }
+
+    /** Whether the {@link #converter} returns each value as it is. */
+    static boolean isSame(ColumnType from, ColumnType to) {
+        return from instanceof ScalarType given
+                && to instanceof ScalarType scalar
                 && scalar.nullable()
-                && isDocument(scalar)
-                        == isDocument(from.fields().get(sources[field]).type())
-                && scalar.javaClass() == from.classOf(sources[field]);
+                && scalar.isDocument() == given.isDocument()
+                && scalar.javaClass() == given.javaClass();
+    }
+
+    static IllegalPlan misfit(Schema from, RowType<?> to, BadValue cause) {
+        return from.refusal("A row does not fit " + to + ": " + cause.getMessage());
     }
 
     @Override
@@ -124,7 +136,7 @@ final class RowConversion implements BinaryOperator<Object>, Stateless {
         try {
             return convert(row, computedValue);
         } catch (BadValue e) {
-            throw Schema.of(from.javaClass()).refusal("A row does not fit " + to + ": " + e.getMessage());
+            throw misfit(Schema.of(from.javaClass()), to, e);
         }
     }
 

@@ -133,19 +133,17 @@ public final class Rows {
                     "A function has made these rows, so their columns are unknown. Give their schema: Rows.of(dataset, schema).");
         }
         Schema schema = Schema.of(type);
-        return new Rows(converted(dataset, type, schema.rowClass()), schema).conform(Shapes.spelt(schema));
+        return spelt(converted(dataset, type, schema.rowClass()), schema);
     }
 
     /** The rows that a function returns, as it gets them from {@link Schema#row}. One of another schema fails the job. */
     public static Rows of(Dataset<?, Row> dataset, Schema schema) {
-        return mapped(
-                dataset,
-                new ColumnFunction(
-                        schema.rowClass(),
-                        List.of(),
-                        Set.of(),
-                        Optional.empty(),
-                        new Cast(schema, new ConcurrentHashMap<>())));
+        return of(dataset.map(new ColumnFunction(
+                schema.rowClass(),
+                List.of(),
+                Set.of(),
+                Optional.empty(),
+                new Cast(schema, new ConcurrentHashMap<>()))));
     }
 
     /** Equal schemas have different classes if their readers differ. */
@@ -215,7 +213,7 @@ public final class Rows {
 
     /** The rows in another schema. Columns of the same name are converted to its types, and its other columns are null. */
     public Rows conform(Schema other) {
-        return other.rowClass() == schema.rowClass() ? this : project(other, other.names(), -1, Optional.empty());
+        return other.hasClassOf(schema) ? this : project(other, other.names(), -1, Optional.empty());
     }
 
     /**
@@ -270,24 +268,16 @@ public final class Rows {
 
     private Rows project(
             Schema result, List<String> origins, int computed, Optional<Function1<Object, Object>> computation) {
-        int[] sources = origins.stream().mapToInt(schema.names()::indexOf).toArray();
+        int[] sources = origins.stream().mapToInt(schema::find).toArray();
         if (computed >= 0) {
             sources[computed] = ColumnFunction.NONE;
         }
-        try {
-            var conversion = new RowConversion(
-                    RowType.of(schema.rowClass()),
-                    RowType.of(Shapes.lenient(result).rowClass()),
-                    sources,
-                    computed);
-            return mapped(dataset, conversion.asFunction(computation));
-        } catch (BadValue e) {
-            throw schema.refusal("The rows do not fit the schema: " + e.getMessage());
-        }
+        var projection = new RowProjection(schema, Shapes.lenient(result), sources, computed, computation);
+        return spelt(Plans.project(dataset, projection), projection.to);
     }
 
-    private static Rows mapped(Dataset<?, Row> dataset, ColumnFunction function) {
-        return of(dataset.map(function));
+    private static Rows spelt(Dataset<?, Row> dataset, Schema schema) {
+        return new Rows(dataset, schema).conform(Shapes.spelt(schema));
     }
 
     @SuppressWarnings("unchecked")

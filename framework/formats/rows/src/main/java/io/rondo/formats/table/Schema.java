@@ -140,6 +140,16 @@ public final class Schema implements Stateless {
         return RowType.of(rowClass()).create(values);
     }
 
+    /** -1 if there is no such column. */
+    int find(String column) {
+        return positions.getOrDefault(column, -1);
+    }
+
+    /** Whether both have the same {@link #rowClass}, without making it. */
+    boolean hasClassOf(Schema other) {
+        return sampled == other.sampled && members.equals(other.members);
+    }
+
     int positionOf(String column) {
         Integer position = positions.get(column);
         if (position == null) {
