@@ -15,6 +15,7 @@ import io.rondo.engine.planned.analysis.CopiedComponents;
 import io.rondo.engine.planned.analysis.NeededComponents;
 import io.rondo.engine.planned.analysis.PlanEffects;
 import io.rondo.engine.recorded.Plans;
+import io.rondo.engine.recorded.graph.Call;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.Step;
@@ -294,6 +295,14 @@ class MergedProjectionsTest {
                         .map(step -> new PlanEffects(plan).of(step).changesSharedState())
                         .toList());
         assertRows(program, "{id:1,n:1}", "{id:2,n:2}");
+    }
+
+    @Test
+    void aMergedStepShowsEachLineOnce() {
+        Step step = maps(submitted((plan, rows) -> counted(rows, 3).drop("id"))).get(0);
+        assertEquals(
+                List.of("MergedProjectionsTest.java", "MergedProjectionsTest.java"),
+                step.calls().stream().map(Call::file).toList());
     }
 
     @Test

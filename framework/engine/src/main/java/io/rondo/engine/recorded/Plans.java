@@ -92,14 +92,6 @@ public final class Plans {
         return ((RecordedDataset<?, ?>) dataset).use().types();
     }
 
-    /** Maps the values of a dataset. The result need not be used. */
-    public static <K, R> Dataset<K, R> project(Dataset<K, ?> dataset, Projection projection) {
-        var projected =
-                new RecordedDataset<K, R>(ProjectionSteps.record(((RecordedDataset<?, ?>) dataset).use(), projection));
-        projected.use();
-        return projected;
-    }
-
     /**
      * A text that the client finds out, and that tasks get with the job.
      *

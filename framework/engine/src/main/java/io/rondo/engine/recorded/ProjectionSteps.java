@@ -1,11 +1,13 @@
 package io.rondo.engine.recorded;
 
+import io.rondo.api.Dataset;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Action.Code;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.Step;
+import io.rondo.engine.recorded.graph.StepTypes;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HexFormat;
@@ -16,7 +18,7 @@ import java.util.function.Predicate;
  * Records {@link Projection}s, and merges each with the next if no other step takes its rows. The last step of such a run
  * does the work of all. The others keep their ids, and lead to no output.
  */
-final class ProjectionSteps {
+public final class ProjectionSteps {
     /** The setting with the steps that carry out the one before them. A job without it has been submitted unmerged. */
     private static final String MERGED = JobPlan.FOUND_AT_SUBMISSION + "merged-projections";
 
@@ -36,9 +38,14 @@ final class ProjectionSteps {
         this.steps = steps;
     }
 
-    static Flow record(Flow flow, Projection projection) {
-        return flow.then("map", IDLE, flow.types().withValues(() -> DataType.of(projection.result())), projection)
-                .with(flow.keys());
+    /** Maps the values of a dataset. The result need not be used. */
+    public static <K, R> Dataset<K, R> add(Dataset<K, ?> dataset, Projection projection) {
+        Flow flow = ((RecordedDataset<?, ?>) dataset).use();
+        StepTypes types = flow.types().withValues(() -> DataType.of(projection.result()));
+        var projected = new RecordedDataset<K, R>(
+                flow.then("map", IDLE, types, projection).with(flow.keys()));
+        projected.use();
+        return projected;
     }
 
     /** Gives each projection its function. */

@@ -10,6 +10,7 @@ import io.rondo.api.io.Destination;
 import io.rondo.engine.data.bytecode.Stateless;
 import io.rondo.engine.data.codec.ColumnFunction;
 import io.rondo.engine.recorded.Plans;
+import io.rondo.engine.recorded.ProjectionSteps;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.formats.file.Note;
 import io.rondo.formats.preview.TableLayout;
@@ -273,7 +274,7 @@ public final class Rows {
             sources[computed] = ColumnFunction.NONE;
         }
         var projection = new RowProjection(schema, Shapes.lenient(result), sources, computed, computation);
-        return spelt(Plans.project(dataset, projection), projection.to);
+        return spelt(ProjectionSteps.add(dataset, projection), projection.to);
     }
 
     private static Rows spelt(Dataset<?, Row> dataset, Schema schema) {
