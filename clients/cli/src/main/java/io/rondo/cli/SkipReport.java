@@ -47,7 +47,7 @@ record SkipReport(List<Skipped> inputs) {
         List<Skipped> inputs = new ArrayList<>();
         for (int number = 0; number < plan.inputs().size(); number++) {
             InputPlan<?, ?> input = plan.inputs().get(number);
-            Ranges ranges = FilterRanges.of(plan, number, isKnown);
+            Ranges ranges = graph.rangesOf(number);
             if (input.files().isEmpty()
                     || !(input.files().get().format() instanceof RowInput<?> format && format.skips())) {
                 continue;

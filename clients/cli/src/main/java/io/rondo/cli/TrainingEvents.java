@@ -22,7 +22,7 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.List;
 
-/** The jobs on events of a {@link TrainingRun}: JSON, filters on ranges, tops, sorted groups and copied components. */
+/** The jobs on events of a {@link TrainingRun}: JSON, filters on ranges, tops, sorted groups, copied components and a chain of joins. */
 final class TrainingEvents {
     /** Enough for a page that the Parquet writer compresses. */
     private static final int ROWS = 1200;
@@ -49,6 +49,7 @@ final class TrainingEvents {
             rondo.run(Convert.class, json, parquet);
             rondo.run(Totals.class, parquet, parquet + "-totals");
             rondo.run(Reports.class, parquet, parquet + "-report");
+            rondo.run(Star.class, parquet, parquet + "-totals", parquet + "-star");
         }
     }
 
@@ -70,6 +71,30 @@ final class TrainingEvents {
                     .aggregate(sum(Event::level))
                     .mapWithKey(Total::new)
                     .write(Parquet.rows(args.get(1)));
+        }
+    }
+
+    /** Its last filter and the keys of its last join thin out the first input. */
+    static final class Star implements Program {
+        record Both(Event event, Event same) {}
+
+        record Three(Both both, Total total) {}
+
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Parquet.rows(args.get(0), Event.class))
+                    .join(plan.read(Parquet.rows(args.get(0), Event.class)), Event::id, Event::id, Both::new)
+                    .join(
+                            plan.read(Parquet.rows(args.get(1), Total.class)),
+                            both -> both.event().user(),
+                            Total::user,
+                            Three::new)
+                    .filter(three -> three.total().user().equals("user1")
+                            && three.both().same().level() > 0)
+                    .groupBy(three -> three.total().user())
+                    .aggregate(sum((Three three) -> three.both().event().level()))
+                    .mapWithKey(Total::new)
+                    .write(Parquet.rows(args.get(2)));
         }
     }
 

@@ -46,6 +46,9 @@ class GeneratedTablesTest {
                     TpchAnswers.check(query, LocalJobRunner.run(job).text("main"));
                     cluster.run(job);
                     TpchAnswers.check(query, TpchAnswers.read(output));
+                    cluster.run(TestJob.of(Tpch.class, query, tables, output, "--sql-order")
+                            .overwriting());
+                    TpchAnswers.check(query, TpchAnswers.read(output));
                 }));
     }
 

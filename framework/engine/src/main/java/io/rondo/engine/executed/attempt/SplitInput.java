@@ -13,8 +13,6 @@ import io.rondo.engine.executed.io.SplitReader;
 import io.rondo.engine.executed.operator.BatchSource;
 import io.rondo.engine.executed.operator.SourceOperator;
 import io.rondo.engine.executed.resources.AttemptTimer;
-import io.rondo.engine.planned.analysis.FilterRanges;
-import io.rondo.engine.planned.analysis.NoNulls;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.InputSplit;
@@ -22,7 +20,6 @@ import io.rondo.engine.recorded.graph.InputPlan;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -32,7 +29,7 @@ final class SplitInput implements TaskInput {
     private final AttemptState attempt;
     private final SplitReader reader;
     private final int inputNumber;
-    private final List<NoNulls> withoutNulls;
+    private final StageGraph graph;
     private final boolean overwritesViews;
     private final SplitProgress progress;
 
@@ -47,7 +44,7 @@ final class SplitInput implements TaskInput {
 
     SplitInput(TaskAttempt task, StageGraph graph, InputSplit split, Function<String, Storage> storages) {
         InputPlan<?, ?> input = graph.plan().inputs().get(split.input());
-        this.withoutNulls = graph.physical().withoutNulls();
+        this.graph = graph;
         this.task = task;
         this.attempt = task.attempt();
         this.reader = SplitReader.of(task.passesViews() ? input.asViews().orElseThrow() : input, split, slice -> {
@@ -91,7 +88,7 @@ final class SplitInput implements TaskInput {
         attempt.estimatesBy(progress::estimate);
         try (reader) {
             // Only now, since making a mapper may have filled what a filter reads.
-            reader.skipOutside(FilterRanges.of(task.plan(), inputNumber, withoutNulls::contains));
+            reader.skipOutside(graph.rangesOf(inputNumber));
             if (first.batches().isPresent()) {
                 feedBatches(first);
             }

@@ -36,7 +36,8 @@ final class BatchSizer {
     void saw(Column[] results, int[] listed, int count) {
         if (schema.varies()) {
             long largest = 1;
-            for (int i = 0; i < count; i += count / SAMPLES + 1) {
+            // A batch that a filter or a join has thinned out gets fewer samples.
+            for (int i = 0; i < count; i += Math.max(count, rows) / SAMPLES + 1) {
                 largest = Math.max(largest, schema.weigh(results, listed[i], listed[i] + 1));
             }
             rows = (int) Math.max(1, Math.min(BATCH_BYTES / largest, Math.min(GROWTH * rows, Column.BATCH_ROWS)));

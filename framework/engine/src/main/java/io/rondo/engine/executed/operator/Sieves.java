@@ -4,7 +4,6 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Ranges;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.table.KeyFilter;
-import io.rondo.engine.planned.analysis.FilterRanges;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.graph.Action;
 import java.io.IOException;
@@ -22,9 +21,6 @@ final class Sieves implements BatchOperator {
 
     /** It tries again after so many rows, since a file may be sorted by what it tests. */
     private static final int RESTING_ROWS = 16 * TRIAL_ROWS;
-
-    /** More comparisons for each row would cost more than a join. */
-    private static final int MAX_LIMITS = 100;
 
     private final Mesh mesh;
     private final BatchOperator next;
@@ -48,13 +44,10 @@ final class Sieves implements BatchOperator {
 
     static BatchOperator byRanges(OperatorContext context) {
         Shape rows = context.input().values();
-        Ranges ranges = FilterRanges.atSubmission(
-                context.plan(),
-                context.action(Action.Read.class).input(),
-                context.task().graph().physical().withoutNulls()::contains);
-        List<Ranges.Limit> limits =
-                ranges.alternatives().stream().flatMap(List::stream).toList();
-        return limits.size() <= MAX_LIMITS && limits.stream().allMatch(limit -> rows.has(limit.component()))
+        Ranges ranges = context.task()
+                .graph()
+                .rangesOf(context.action(Action.Read.class).input());
+        return ranges.components().stream().allMatch(rows::has)
                 ? new Sieves(new RangeMesh(ranges, rows), context)
                 : context.batches()::accept;
     }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The columns of several shapes side by side, such as those of a key and its value. For one thread. */
@@ -214,6 +215,10 @@ public final class Schema {
             return OBJECT + ARRAY;
         } else if (value instanceof Accumulator state && state.knowsMemory()) {
             return state.memory();
+        }
+        Optional<NestedWeights> nested = types[column].isRecord() ? NestedWeights.of(types[column]) : Optional.empty();
+        if (nested.isPresent()) {
+            return nested.get().weigh(value);
         }
         encoded.position = 0;
         if (!withoutCodec.get(column)) {

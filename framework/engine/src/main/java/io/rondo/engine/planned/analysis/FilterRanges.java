@@ -45,19 +45,16 @@ public final class FilterRanges implements FunctionPaths.Doubts {
         this.carried = plan == null ? null : new CarriedValues(plan, moment);
     }
 
-    /** The ranges of one of a plan's inputs, for a task that knows nothing of the others. */
+    /** The ranges of the filters before any join, for the task that reads one of a plan's inputs. */
     public static Ranges of(JobPlan plan, int input) {
-        return of(plan, input, any -> false);
+        return search(plan, input, false, Moment.IN_TASK, any -> false).found();
     }
 
-    /** @param isKnown is asked about the values of other inputs at which a function would throw if they were null */
-    public static Ranges of(JobPlan plan, int input, Predicate<NoNulls> isKnown) {
-        return behindJoins(plan, input, isKnown)
-                .orElseGet(() ->
-                        search(plan, input, false, Moment.IN_TASK, isKnown).found());
-    }
-
-    /** Ranges that hold in every task of the job, whenever it runs. */
+    /**
+     * Ranges that hold in every task of the job, whenever it runs.
+     *
+     * @param isKnown is asked about the values of other inputs at which a function would throw if they were null
+     */
     public static Ranges atSubmission(JobPlan plan, int input, Predicate<NoNulls> isKnown) {
         return search(plan, input, true, Moment.AT_SUBMISSION, isKnown).found();
     }

@@ -38,7 +38,7 @@ record FunctionUse(BitSet read, boolean returned, boolean escapes, BitSet wrappe
                     Mapper.class, "map", MethodType.methodType(void.class, Object.class, Object.class, Emitter.class)));
 
     /**
-     * By the function's class, the record's, and the parameter with the class of the receiver. The records are held
+     * By the function's class, the record's, and the parameter with the class of the receiver and the subject. The records are held
      * weakly, so that a function of the engine keeps no job's classes alive.
      */
     private static final ClassValue<Map<Class<?>, Map<List<Object>, FunctionUse>>> KNOWN = new ClassValue<>() {
@@ -70,18 +70,7 @@ record FunctionUse(BitSet read, boolean returned, boolean escapes, BitSet wrappe
             several.read().forEach(read::set);
             return new FunctionUse(read, false, false, new BitSet());
         }
-        Class<?> type = function instanceof Class<?> given ? given : function.getClass();
-        SerializedLambda lambda = LambdaBody.serialized(function);
-        Class<?> receiver = lambda == null ? type : receiverOf(lambda, type);
-        KNOWN.get(type).putIfAbsent(record, new ConcurrentHashMap<>());
-        Map<List<Object>, FunctionUse> known = KNOWN.get(type).get(record);
-        List<Object> key = List.of(parameter, receiver == null ? "" : receiver);
-        FunctionUse use = known.get(key);
-        if (use == null) {
-            use = of(function, parameter, Subject.of(record));
-            known.put(key, use);
-        }
-        return use;
+        return of(function, parameter, Subject.of(record));
     }
 
     private static FunctionUse of(ColumnFunction function, Class<?> record) {
@@ -98,9 +87,21 @@ record FunctionUse(BitSet read, boolean returned, boolean escapes, BitSet wrappe
         return new FunctionUse(read, false, false, new BitSet());
     }
 
-    /** The same for any subject. The answer is not kept. */
+    /** The same for any subject. */
     static FunctionUse of(Object function, int parameter, Subject subject) {
-        return of(function, parameter, subject, null);
+        Class<?> record = subject.record();
+        Class<?> type = function instanceof Class<?> given ? given : function.getClass();
+        SerializedLambda lambda = LambdaBody.serialized(function);
+        Class<?> receiver = lambda == null ? type : receiverOf(lambda, type);
+        KNOWN.get(type).putIfAbsent(record, new ConcurrentHashMap<>());
+        Map<List<Object>, FunctionUse> known = KNOWN.get(type).get(record);
+        List<Object> key = List.of(parameter, receiver == null ? "" : receiver, subject.names());
+        FunctionUse use = known.get(key);
+        if (use == null) {
+            use = of(function, parameter, subject, null);
+            known.put(key, use);
+        }
+        return use;
     }
 
     /** @param asked takes the calls of the record's methods, which are then not followed; or null */

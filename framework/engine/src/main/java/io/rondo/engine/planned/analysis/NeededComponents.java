@@ -9,7 +9,9 @@ import io.rondo.engine.recorded.graph.JoinType;
 import io.rondo.engine.recorded.graph.Step;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The top-level components of its values that a plan needs after each step, by their positions in the record. An engine
@@ -23,6 +25,9 @@ public final class NeededComponents {
     private final JobPlan plan;
     private final Class<?>[] types;
     private final BitSet[] after;
+
+    /** By the step and its input. */
+    private final Map<List<Integer>, BitSet> sides = new ConcurrentHashMap<>();
 
     private NeededComponents(JobPlan plan) {
         this.plan = plan;
@@ -149,6 +154,11 @@ public final class NeededComponents {
      * @param input a position in {@link Step#inputs}
      */
     public BitSet ofSide(int id, int input) {
+        return (BitSet) sides.computeIfAbsent(List.of(id, input), first -> find(id, input))
+                .clone();
+    }
+
+    private BitSet find(int id, int input) {
         Step step = plan.steps().get(id);
         Class<?> type = types[step.inputs().get(input)];
         if (!PlainRecords.isPlainRow(type) && (step.action().movesRecords() || !ConstructorUse.isKnown(type))) {

@@ -38,6 +38,13 @@ record Subject(Class<?> record, List<Holder> holders, Class<?> result, boolean u
         return level;
     }
 
+    /** Tells the subjects of one record apart, and keeps no class alive. */
+    List<Object> names() {
+        List<Object> names = new ArrayList<>(List.of(result == null ? "" : result.getName(), unlessThrown));
+        holders.forEach(holder -> names.addAll(List.of(holder.type.getName(), holder.place)));
+        return names;
+    }
+
     Subject wrappedIn(Class<?> plain) {
         return new Subject(record, holders, plain, false);
     }

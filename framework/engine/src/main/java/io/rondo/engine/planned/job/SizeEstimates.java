@@ -152,21 +152,21 @@ public final class SizeEstimates {
         return divisible;
     }
 
-    /** Adds to the chosen keys those whose join has a small other side that seems to lack some. */
+    /** Adds to the chosen keys those whose join has a much smaller other side, which seems to lack some. */
     private static List<Key> worthwhile(JobPlan plan, List<Key> possible, List<Key> chosen, List<Estimate> estimates) {
         Map<Integer, Key> byJoin = new TreeMap<>();
         chosen.forEach(key -> byJoin.put(key.join(), key));
         for (Key key : possible) {
-            Estimate other = otherSide(plan, key, estimates);
-            if (other.bytes * (other.share < MOST ? 2 : TINY) < estimates.get(key.origin()).bytes) {
+            Estimate other = side(plan, key, 1 - key.side(), estimates);
+            if (other.bytes * (other.share < MOST ? 2 : TINY) < side(plan, key, key.side(), estimates).bytes) {
                 byJoin.putIfAbsent(key.join(), key);
             }
         }
         return List.copyOf(byJoin.values());
     }
 
-    private static Estimate otherSide(JobPlan plan, Key key, List<Estimate> estimates) {
-        return estimates.get(plan.steps().get(key.join()).inputs().get(1 - key.side()));
+    private static Estimate side(JobPlan plan, Key key, int input, List<Estimate> estimates) {
+        return estimates.get(plan.steps().get(key.join()).inputs().get(input));
     }
 
     /** @param last those of the round before, from which the effect of the keys follows */
@@ -180,7 +180,7 @@ public final class SizeEstimates {
                             .map(key -> all.get(step.inputs().get(key.side())))
                             .orElseGet(() -> estimate(step, all));
             for (Key key : drops.keysAt(step)) {
-                own = own.times(otherSide(plan, key, last).share);
+                own = own.times(side(plan, key, 1 - key.side(), last).share);
             }
             all.add(own);
         }

@@ -1,5 +1,7 @@
 package io.rondo.engine.planned.physical;
 
+import io.rondo.engine.data.batch.Ranges;
+import io.rondo.engine.planned.analysis.FilterRanges;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.Step;
@@ -33,6 +35,17 @@ public record StageGraph(JobPlan plan, PhysicalPlan physical) {
     /** The tasks of the earlier stages that send records to a shuffle. */
     public int sendersBefore(Stage stage, Shuffle shuffle) {
         return tasksBefore(stage, other -> other.firstSegment(shuffle) >= 0);
+    }
+
+    /** The rows of an input that its tasks must read. Filters behind joins count if the planner has found that they help. */
+    public Ranges rangesOf(int input) {
+        boolean sieved = physical.nodes().stream()
+                .anyMatch(node -> node.operator() == OperatorKind.SIEVE
+                        && step(node).action() instanceof Action.Read read
+                        && read.input() == input);
+        return sieved
+                ? FilterRanges.atSubmission(plan, input, physical.withoutNulls()::contains)
+                : FilterRanges.of(plan, input);
     }
 
     /** Empty if each task of the stage reads its own partition. */
