@@ -81,6 +81,7 @@ class SkewCommandTest {
             Dataset<?, Long> result = switch (args.get(0)) {
                 case "join" -> sales.leftJoin(others(plan), Sale::shop, Sale::shop, (sale, other) -> sale.id());
                 case "null" -> sales.leftJoin(others(plan), Sale::customer, Sale::customer, (sale, other) -> sale.id());
+                case "full" -> sales.fullJoin(others(plan), Sale::customer, Sale::customer, (sale, other) -> 1L);
                 case "record" ->
                     others(plan)
                             .fullJoin(
@@ -117,9 +118,14 @@ class SkewCommandTest {
     }
 
     @Test
-    void joins() throws IOException {
-        assertNamed("join", "leftJoin", "the key \"<b>\\u001b[2J\\n\"", "rondo.broadcast-limit");
-        assertNamed("null", "leftJoin", "the key null", "A null key has no partner");
+    void aLeftJoinDividesItsKeyInstead() throws IOException {
+        assertFalse(submit("join", 2_400_000).contains("skewed"));
+        assertFalse(submit("null", 2_400_000).contains("skewed"));
+    }
+
+    @Test
+    void fullJoins() throws IOException {
+        assertNamed("full", "fullJoin", "the key null", "join its records");
         assertNamed("record", "fullJoin", "the key Shop[name=\"<b>\\u001b[2J\\n\", floor=2]", "join its records");
     }
 
@@ -138,8 +144,8 @@ class SkewCommandTest {
     @Test
     void anEvenJobATinyOneAndAQuietOneSayNothing() throws IOException {
         assertFalse(submit("even", 2_400_000).contains("skewed"));
-        assertFalse(submit("join", 100).contains("skewed"));
-        assertEquals("", submit("null", 2_400_000, "--quiet"));
+        assertFalse(submit("full", 100).contains("skewed"));
+        assertEquals("", submit("full", 2_400_000, "--quiet"));
     }
 
     @Test
@@ -147,7 +153,7 @@ class SkewCommandTest {
         try (MiniCluster cluster =
                 MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.ofUser()))) {
             String master = cluster.master().orElseThrow().toString();
-            String job = submit("null", 2_400_000, "--cluster", master, "--detach", "--quiet")
+            String job = submit("full", 2_400_000, "--cluster", master, "--detach", "--quiet")
                     .strip();
             for (String action : List.of("wait", "why")) {
                 String printed = run(new JobsCommand(), List.of("--cluster", master, action, job));

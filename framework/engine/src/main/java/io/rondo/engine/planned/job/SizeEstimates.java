@@ -138,6 +138,8 @@ public final class SizeEstimates {
                 step.inputs().forEach(reused::set);
                 if (!join.type().keepsRight()
                         && !join.matchesNull()
+                        && join.left().partitions() == 0
+                        && join.left().partitioner().isEmpty()
                         && (!reused.get(id) || layouts.isUnsorted(step))
                         && !stateful.fixesTasksOf(step)
                         && !ObjectStep.isAlone(id, objectSteps)) {

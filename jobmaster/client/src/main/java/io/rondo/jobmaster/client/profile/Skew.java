@@ -114,9 +114,7 @@ public final class Skew {
         return "More reducers do not split a key. "
                 + switch (key.use()) {
                     case JOIN ->
-                        key.text().equals("null")
-                                ? "A null key has no partner: filter its records out before the join, and add them back with union if you need them."
-                                : "Filter it out, join its records separately, or, if the other side can be broadcast, raise rondo.broadcast-limit.";
+                        "Filter it out, or join its records separately. Inner, left, semi and anti joins divide a key by themselves, if several tasks send it.";
                     case SORT -> "Sort by a second field as well, with orderBy, so that equal values can be divided.";
                     case WINDOW ->
                         "A window takes a whole group in one task: filter the key out, or group by more, such as the day.";
