@@ -95,6 +95,65 @@ class JoinChainsTest {
         }
     }
 
+    /** The first argument names what is odd about it. */
+    public static final class Odd implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            Tables tables = new Tables(plan, args.get(1), false);
+            Dataset<?, Line> lines = tables.read("lines", Line.class);
+            Dataset<?, Item> items = tables.read("items", Item.class);
+            Dataset<?, Long> ids = args.get(0).equals("catch")
+                    ? lines.join(items.map(Odd::withLeastSize), Line::a, Item::a, Both::new)
+                            .filter(both -> both.line().size() >= both.item().size())
+                            .map(both -> both.line().id())
+                    : lines.map(line -> line.id() == 5 ? null : line)
+                            .join(items, line -> line == null ? (Long) 1L : line.a(), Item::a, Both::new)
+                            .join(
+                                    tables.read("items", Item.class).filter(item -> item.b() == 7),
+                                    both -> both.line() == null
+                                            ? 7
+                                            : both.line().b(),
+                                    Item::b,
+                                    Three::new)
+                            .map(three -> three.both().line() == null
+                                    ? -1
+                                    : three.both().line().id());
+            ids.write(Text.values("out"));
+        }
+
+        @SuppressWarnings({"CatchingUnchecked", "ReturnValueIgnored"})
+        private static Item withLeastSize(Item item) {
+            try {
+                item.name().length();
+                return new Item(item.a(), 0, null, null, 8);
+            } catch (NullPointerException e) {
+                return new Item(item.a(), 0, null, null, 0);
+            }
+        }
+    }
+
+    @Test
+    void aHandlerAndANullRowKeepTheirResults() throws Exception {
+        write(directory, "items", "a,b,c,name,size", List.of(new Item(1L, 7, "c", null, 1)));
+        write(
+                directory,
+                "lines",
+                "id,a,b,c,name,size",
+                IntStream.range(0, 900)
+                        .mapToObj(id -> new Line(id, 1L, 3, "c", "red", 2))
+                        .toList());
+
+        assertEquals(
+                900,
+                LocalJobRunner.run(TestJob.of(Odd.class, "catch", directory))
+                        .text("main")
+                        .lines()
+                        .count());
+        assertEquals(
+                "-1\n",
+                LocalJobRunner.run(TestJob.of(Odd.class, "null", directory)).text("main"));
+    }
+
     private Path out(long seed) {
         return directory.resolve(seed + "/out");
     }

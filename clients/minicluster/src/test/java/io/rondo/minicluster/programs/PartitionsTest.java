@@ -50,7 +50,7 @@ class PartitionsTest {
                                     ? event -> "a".equals(event.shop()) || day.equals(event.day())
                                     : event -> event.day().equals(day))
                     .map(Event::id)
-                    .write(Text.values("out"));
+                    .write(Text.values(kind.equals("inside") ? args.get(1) + "/day=2025-04-03/shop=a" : "out"));
         }
     }
 
@@ -98,6 +98,25 @@ class PartitionsTest {
     }
 
     @Test
+    void soAreFilesThatCannotBeRead() throws Exception {
+        writeThreeDays();
+        write("day=2025-04-01/shop=a/part-0.json", "no JSON");
+        write("day=2025-04-03/shop=a/part-0.json", "<html>");
+
+        assertEquals("2\n", run("json").text("main"));
+    }
+
+    @Test
+    void anOutputDoesNotReplaceAPrunedPartOfTheInput() throws Exception {
+        writeThreeDays();
+        TestJob job = TestJob.of(Days.class, "inside", directory).overwriting();
+
+        String refusal =
+                assertThrows(Exception.class, () -> LocalJobRunner.run(job)).getMessage();
+        assertTrue(refusal.contains("holds the input"), refusal);
+    }
+
+    @Test
     void eachLevelCounts() throws Exception {
         write("day=2025-04-01/shop=a", 1, "");
         write("day=2025-04-01/shop=b", 2, BAD);
@@ -109,7 +128,7 @@ class PartitionsTest {
 
     @Test
     void aColumnInTheFilesCountsInPlaceOfTheDirectory() throws Exception {
-        write("day=2025-04-01/shop=a/part-0.json", "{\"id\":1,\"day\":\"2025-04-01\"}\n");
+        write("day=2025-04-01/shop=a/part-0.json", "{\"id\":1}\n");
         write("day=2025-04-03/shop=a/part-0.json", "{\"id\":3,\"day\":\"2025-04-02\"}\n");
 
         assertEquals("3\n", run("json").text("main"));
@@ -117,7 +136,7 @@ class PartitionsTest {
 
     @Test
     void soDoesAnInnerDirectoryOfTheSameName() throws Exception {
-        write("day=2025-04-01/day=2025-04-01/shop=a", 1, "");
+        write("day=2025-04-01/shop=a", 1, "");
         write("day=2025-04-03/day=2025-04-02/shop=a", 3, "");
 
         assertEquals("3\n", run("json").text("main"));

@@ -17,6 +17,7 @@ import java.util.BitSet;
 
 /**
  * Joins two sides that were both sent in chunks. It is given those of one side and reads those of the other, and makes a table of each of the right side's buckets.
+ * It is usually given the left side. The caller exchanges the sides if the given one is the smaller.
  *
  * <p>If that bucket is too large, both sides are cut into smaller ones in scratch files (a Grace hash join). Where that
  * does not help, since one key has too many rows, the right side is loaded in pieces, and the left one is read once for

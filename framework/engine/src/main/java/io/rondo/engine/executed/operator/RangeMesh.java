@@ -44,9 +44,6 @@ final class RangeMesh implements Sieves.Mesh {
     public int passing(Batch batch, int[] kept) throws IOException {
         int count = batch.count();
         System.arraycopy(batch.rows(), 0, kept, 0, count);
-        if (batch.values().get(shape.width() - 1, kept, count) != null) {
-            return count; // rows may themselves be null
-        }
         Arrays.fill(bits, -1);
         count = alternatives.isEmpty() ? 0 : count;
         for (int i = 0; i < tests.size() && count > 0; i++) {
@@ -99,7 +96,7 @@ final class RangeMesh implements Sieves.Mesh {
 
         /** Leaves in the list the rows that still have a bit, and returns how many these are. */
         int passing(Column column, int[] rows, int count) {
-            long ofAny = hasBounds ? 0 : bitsOf(this);
+            long ofAny = hasBounds ? 0 : bitsOf(Boolean.TRUE); // only null makes a difference then
             int found = 0;
             for (int i = 0; i < count; i++) {
                 int row = rows[i];

@@ -24,6 +24,10 @@ final class Sieves implements BatchOperator {
 
     private final Mesh mesh;
     private final BatchOperator next;
+
+    /** The column that marks them, if there are any. */
+    private final int nullRows;
+
     private final TaskHost host;
     private final int[] kept = new int[Column.BATCH_ROWS];
     private int tried;
@@ -38,6 +42,7 @@ final class Sieves implements BatchOperator {
 
     private Sieves(Mesh mesh, OperatorContext context) {
         this.mesh = mesh;
+        this.nullRows = context.input().values().width() - 1;
         this.next = context.batches();
         this.host = context.host();
     }
@@ -72,8 +77,9 @@ final class Sieves implements BatchOperator {
 
     @Override
     public void accept(Batch batch) throws Exception {
-        if (resting > 0) {
-            resting -= batch.count();
+        // The functions may do anything with a row that is itself null.
+        if (resting > 0 || batch.values().get(nullRows, batch.rows(), batch.count()) != null) {
+            resting = Math.max(0, resting - batch.count());
             next.accept(batch);
             return;
         }

@@ -91,7 +91,8 @@ public final class CarriedKeys implements FunctionPaths.Doubts {
                 !hasDoubt && joins <= MAX_JOINS && onlyTaker(last).isPresent(); ) {
             Step step = onlyTaker(last).orElseThrow();
             int side = step.inputs().indexOf(last.id());
-            if (step.action() instanceof Action.Join join && joins++ > 0 && dropsUnmatched(join.type(), side)) {
+            joins += step.action() instanceof Action.Join ? 1 : 0;
+            if (step.action() instanceof Action.Join join && joins > 1 && dropsUnmatched(join.type(), side)) {
                 componentsOf(key, record)
                         .ifPresent(components -> found.putIfAbsent(
                                 List.of(step.id(), side), new Key(origin.id(), step.id(), side, components)));

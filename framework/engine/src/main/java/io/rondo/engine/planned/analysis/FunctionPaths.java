@@ -263,7 +263,10 @@ final class FunctionPaths {
 
         private List<Path<Term, List<Limit>>> follow(Operation<Term> operation, Path<Term, List<Limit>> path) {
             Term first = operation.operand(0);
-            if (operation.instruction() instanceof JumpInsnNode) {
+            if (path.mayCatch()) {
+                doubts.unknown(path.facts(), name + " has a try block");
+                return List.of();
+            } else if (operation.instruction() instanceof JumpInsnNode) {
                 return jump(operation, path);
             } else if (operation.instruction() instanceof MethodInsnNode call) {
                 if (call.owner.equals("java/lang/Record") && call.name.equals("<init>")) {

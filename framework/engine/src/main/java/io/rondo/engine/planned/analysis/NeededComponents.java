@@ -258,7 +258,8 @@ public final class NeededComponents {
             }
             Subject wrapping = subject.wrappedIn(result);
             FunctionUse use = FunctionUse.of(function, parameter, wrapping);
-            BitSet needed = use.returned() ? all(subject.record()) : use.read();
+            BitSet needed =
+                    use.returned() ? all(subject.record()) : (BitSet) use.read().clone();
             for (int place : use.wrapped().stream().toArray()) {
                 needed.or(wrapping.heldAt(place)
                         .map(held -> new HeldComponents(plan, held).after(step))

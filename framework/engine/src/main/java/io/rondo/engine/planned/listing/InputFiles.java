@@ -187,10 +187,7 @@ public final class InputFiles {
 
     /** @param above identities of the directories above, since a link may lead back to one of them */
     private void collect(Found found, List<String> above, List<Found> files) throws IOException {
-        // A file is asked about too, since the first decides whether directories count. A bucket is listed whole
-        // anyway.
-        boolean pruned = !(found.storage() instanceof BucketStorage) && pruning.prunes(found);
-        if (pruned || !found.file().directory()) {
+        if (!found.file().directory()) {
             files.add(found);
             return;
         }
@@ -203,9 +200,21 @@ public final class InputFiles {
         List<String> way = new ArrayList<>(above);
         way.add(found.file().identity());
         int first = files.size();
-        for (Entry child : listings.list(found.storage(), found.file())) {
-            if (!hidden(found.storage().name(child))) {
-                collect(new Found(found.storage(), child), way, files);
+        List<Found> children = listings.list(found.storage(), found.file()).stream()
+                .filter(child -> !hidden(found.storage().name(child)))
+                .map(child -> new Found(found.storage(), child))
+                .toList();
+        // A bucket has been listed whole, and its files are checked against their outputs.
+        Set<Found> pruned = found.storage() instanceof BucketStorage
+                ? Set.of()
+                : pruning.among(children.stream()
+                        .filter(child -> child.file().directory())
+                        .toList());
+        for (Found child : children) {
+            if (pruned.contains(child)) {
+                files.add(child);
+            } else {
+                collect(child, way, files);
             }
         }
         new DeadFiles(listings)

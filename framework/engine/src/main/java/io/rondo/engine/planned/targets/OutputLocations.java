@@ -210,6 +210,19 @@ public final class OutputLocations {
         }
     }
 
+    /** Whether an output lies in a directory that stands among an input's files, since it was not listed. */
+    static boolean liesInPruned(List<PlannedOutput> outputs, Map<Integer, List<Found>> files) {
+        List<Location> written = outputs.stream()
+                .filter(output -> !output.isSink())
+                .map(output -> Location.of(output.place()))
+                .toList();
+        return files.values().stream()
+                .flatMap(List::stream)
+                .filter(found -> found.file().directory())
+                .map(found -> Location.of(found.file().uri()))
+                .anyMatch(directory -> written.stream().anyMatch(directory::contains));
+    }
+
     private static boolean isNamed(PlannedOutput output, List<String> inputs, Predicate<PlannedOutput> writtenByJob) {
         Location written = Location.of(output.place());
         List<Location> within =

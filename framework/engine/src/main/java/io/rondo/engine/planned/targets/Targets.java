@@ -125,7 +125,7 @@ public final class Targets {
         requireNews(evidence, listener, warnings);
         // Before the outputs are checked, since a retry finds them taken.
         Optional<Workload.Inputs> listed =
-                !incremental && files.areRemembered() ? Optional.of(listInputs()) : Optional.empty();
+                !incremental && files.areRemembered() ? Optional.of(listInputs(true)) : Optional.empty();
         listed.ifPresent(whole -> requireUnknown(evidence, outsideOutputs(whole, ids), listener, warnings));
 
         List<PlannedOutput> outputs = checks.outputs(writable, recovered, listener);
@@ -133,7 +133,12 @@ public final class Targets {
         if (outputs.isEmpty()) {
             throw new IllegalPlan("The program has checks, but nothing to commit if they hold. Write a dataset too.");
         }
-        Workload.Inputs inputs = listed.orElseGet(this::listInputs);
+        // A retry is known by all files of its inputs, whatever it needs of them. And an output must not replace any.
+        Workload.Inputs inputs = listed.orElseGet(
+                () -> listInputs(files.areRemembered() || !plan.runId().isEmpty()));
+        if (OutputLocations.liesInPruned(outputs, inputs.files())) {
+            inputs = listInputs(true);
+        }
 
         checks.requireApartFromInputs(outputs, inputs.files());
 
@@ -251,15 +256,14 @@ public final class Targets {
     }
 
     /** Adds the files of the inputs that are read whole to what is new in the others. */
-    private Workload.Inputs listInputs() {
+    /** @param needsAll whether to list the files of pruned partitions too, and not only their directories */
+    private Workload.Inputs listInputs(boolean needsAll) {
         Workload.Inputs news = increments.inputs();
         Map<Integer, List<Found>> all = new TreeMap<>(news.files());
         for (int number = 0; number < plan.inputs().size(); number++) {
             InputPlan<?, ?> input = plan.inputs().get(number);
             if (input.source().isEmpty() && !all.containsKey(number)) {
                 prunings.put(number, PartitionPruning.of(plan, number, settings));
-                // A retry is known by all files of its inputs, whatever it needs of them.
-                boolean needsAll = files.areRemembered() || !plan.runId().isEmpty();
                 all.put(
                         number,
                         listing.of(input.paths(), false, needsAll ? PartitionPruning.NONE : prunings.get(number))
@@ -271,11 +275,15 @@ public final class Targets {
 
     private Workload.Inputs withoutPruned(Workload.Inputs listed) {
         Map<Integer, List<Found>> read = new TreeMap<>(listed.files());
-        prunings.forEach((number, pruning) -> read.put(
-                number,
-                read.get(number).stream()
-                        .filter(found -> !pruning.prunes(found))
-                        .toList()));
+        prunings.forEach((number, pruning) -> {
+            List<Found> kept = read.get(number).stream()
+                    .filter(found -> !found.file().directory())
+                    .toList();
+            Set<Found> pruned = pruning.among(kept);
+            read.put(
+                    number,
+                    kept.stream().filter(found -> !pruned.contains(found)).toList());
+        });
         return new Workload.Inputs(read, listed.newSplits());
     }
 
@@ -291,7 +299,7 @@ public final class Targets {
     /** What the job would read. It looks at no output, and recovers no run. */
     public Preview preview() {
         increments.find(Purpose.EXPLAIN);
-        return new Preview(Workload.withoutOutputs(withoutPruned(listInputs())), increments.news());
+        return new Preview(Workload.withoutOutputs(withoutPruned(listInputs(false))), increments.news());
     }
 
     /** The moves after which nothing is new to the job. It changes nothing, and recovers no run. */

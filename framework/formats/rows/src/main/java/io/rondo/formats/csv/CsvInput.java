@@ -31,6 +31,11 @@ public final class CsvInput<R> extends RowInput<R> implements Configurable<Long,
     }
 
     @Override
+    protected boolean goesByPosition() {
+        return !options.header();
+    }
+
+    @Override
     protected List<String> names(InputFile file, FileSlice whole, RowType<R> columns) throws IOException {
         if (!options.header()) {
             return List.of();

@@ -62,11 +62,15 @@ public abstract class RowInput<R> implements InputFormat<Long, R>, RejectingForm
         return values;
     }
 
-    /** Columns without names go by their positions, and so may be any. */
     @Override
     public final boolean hasOwnColumn(InputFile file, FileSlice whole, Set<Integer> components) throws IOException {
-        List<String> names = namesIn(file, whole);
-        return names.isEmpty() || names.stream().map(type::fieldOf).anyMatch(components::contains);
+        return goesByPosition()
+                || namesIn(file, whole).stream().map(type::fieldOf).anyMatch(components::contains);
+    }
+
+    /** Whether its columns have no names, and so may be those of any components. */
+    protected boolean goesByPosition() {
+        return false;
     }
 
     /** Whether {@link SliceBatches#skipOutside} may have an effect. */

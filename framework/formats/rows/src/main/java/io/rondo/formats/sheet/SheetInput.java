@@ -41,6 +41,11 @@ public final class SheetInput<R> extends RowInput<R> implements Configurable<Lon
     }
 
     @Override
+    protected boolean goesByPosition() {
+        return !options.given().header();
+    }
+
+    @Override
     protected List<String> names(InputFile file, FileSlice whole, RowType<R> columns) throws IOException {
         try (Workbook workbook = library.open(file)) {
             return SheetTable.find(workbook, sheet, options, columns, note -> {}).stream()

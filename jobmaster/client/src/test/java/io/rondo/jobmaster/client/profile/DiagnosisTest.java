@@ -151,7 +151,7 @@ class DiagnosisTest {
                 "Task 0 of stage reduce read 53% of the records: 1,600,000 in 800 ms. The others read 100,000 on"
                         + " average. About 50% of all have the key \"ünknown\".",
                 job);
-        assertTrue(advice(job).contains("rondo.broadcast-limit"), advice(job));
+        assertTrue(advice(job).contains("join its records separately"), advice(job));
     }
 
     @Test

@@ -213,6 +213,11 @@ public final class Walker {
             return from(taken ? jump.label : jump.getNext(), new StackFrame<>(frame), caller);
         }
 
+        /** Whether its method has a handler, which no path enters. */
+        public boolean mayCatch() {
+            return frame != null && !frame.method.code().tryCatchBlocks.isEmpty();
+        }
+
         /** At a jump: whether it closes a loop. */
         public boolean jumpsBack() {
             InsnList code = frame.method.code().instructions;
