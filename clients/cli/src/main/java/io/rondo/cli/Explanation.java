@@ -70,7 +70,7 @@ final class Explanation {
             StageGraph graph = job.graph();
             StageReport report = new StageReport(new StageNumbers(graph).specs());
             ColumnReport columns = ColumnReport.of(graph);
-            SkipReport skips = SkipReport.of(graph, job.splits(), storages);
+            SkipReport skips = SkipReport.of(job, storages);
             StateReport state = StateReport.of(job.state());
             String name = graph.plan().name();
             return Printout.done(

@@ -7,6 +7,7 @@ import io.rondo.base.text.Quantities;
 import io.rondo.engine.data.batch.Ranges;
 import io.rondo.engine.data.batch.SkippingReader;
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.JobSubmitter;
 import io.rondo.engine.planned.analysis.FilterRanges;
 import io.rondo.engine.planned.analysis.NoNulls;
 import io.rondo.engine.planned.io.Passwords;
@@ -31,9 +32,15 @@ record SkipReport(List<Skipped> inputs) {
     /**
      * @param files the number of those that have any skipped rows
      * @param reason why no row is skipped; empty if some are
+     * @param partitions the directories that are left out, whose rows and files are not counted
      */
-    record Skipped(String path, String ranges, long rows, int files, String reason) {
+    record Skipped(String path, String ranges, long rows, int files, String reason, long partitions) {
         String text() {
+            if (partitions > 0) {
+                return "It skips " + Quantities.count(partitions, "partition") + " of " + path
+                        + (rows == 0 ? "" : ", and " + Quantities.count(rows, "row") + " in the others")
+                        + ", since its filters need only the rows where " + ranges;
+            }
             return reason.isEmpty()
                     ? "It skips " + Quantities.count(rows, "row") + " in " + Quantities.count(files, "file") + " of "
                             + path + ", since its filters need only those where " + ranges
@@ -41,21 +48,28 @@ record SkipReport(List<Skipped> inputs) {
         }
     }
 
-    static SkipReport of(StageGraph graph, List<InputSplit> splits, Function<String, Storage> storages) {
+    static SkipReport of(JobSubmitter.Explained job, Function<String, Storage> storages) {
+        StageGraph graph = job.graph();
+        List<InputSplit> splits = job.splits();
         JobPlan plan = graph.plan();
         Predicate<NoNulls> isKnown = graph.physical().withoutNulls()::contains;
         List<Skipped> inputs = new ArrayList<>();
         for (int number = 0; number < plan.inputs().size(); number++) {
             InputPlan<?, ?> input = plan.inputs().get(number);
             Ranges ranges = graph.rangesOf(number);
+            long partitions = job.pruned().getOrDefault(number, 0L);
+            String path = Passwords.hiddenIn(String.join(", ", input.paths()));
             if (input.files().isEmpty()
                     || !(input.files().get().format() instanceof RowInput<?> format && format.skips())) {
+                if (partitions > 0) {
+                    inputs.add(new Skipped(path, ranges.toString(), 0, 0, "", partitions));
+                }
                 continue;
             }
-            String path = Passwords.hiddenIn(String.join(", ", input.paths()));
             if (ranges.isAll()) {
                 FilterRanges.obstacle(plan, number, isKnown)
-                        .ifPresent(reason -> inputs.add(new Skipped(path, ranges.toString(), 0, 0, reason)));
+                        .ifPresent(
+                                reason -> inputs.add(new Skipped(path, ranges.toString(), 0, 0, reason, partitions)));
                 continue;
             }
             Set<String> checked = new TreeSet<>();
@@ -74,7 +88,8 @@ record SkipReport(List<Skipped> inputs) {
                     ranges.toString(),
                     rows.values().stream().reduce(0L, Long::sum),
                     rows.size(),
-                    rows.isEmpty() ? reason : ""));
+                    rows.isEmpty() && partitions == 0 ? reason : "",
+                    partitions));
         }
         return new SkipReport(inputs);
     }
@@ -112,6 +127,7 @@ record SkipReport(List<Skipped> inputs) {
                         .with("path", input.path)
                         .with("ranges", input.ranges)
                         .with("reason", input.reason)
+                        .with("partitions", input.partitions)
                         .with("rows", input.rows)
                         .with("files", input.files))
                 .toList();

@@ -203,6 +203,20 @@ class ExplainTest {
     }
 
     @Test
+    void itCountsThePartitionsThatAreSkipped() throws Exception {
+        for (String partition : List.of("cents=1", "cents=2")) {
+            Files.writeString(
+                    Files.createDirectories(data.resolve("in").resolve(partition))
+                            .resolve("a.parquet"),
+                    "never read");
+        }
+        String text = explain(ExitCode.SUCCEEDED, "Large", data.resolve("in"));
+        assertTrue(
+                text.contains("It skips 2 partitions of in, since its filters need only the rows where cents > 5"),
+                text);
+    }
+
+    @Test
     void saysWhyAStepRunsInOneTask() throws IOException {
         String text = explain(ExitCode.SUCCEEDED, "Numbers", input("in"));
         assertTrue(

@@ -111,7 +111,7 @@ public final class SparkEngine implements Engine {
         ReducerCount here = request.reducers();
         int slots = Math.max(driver.slots(), Math.max(driver.spark().defaultParallelism(), here.slots()));
         long taskMemory = driver.onOneMachine() ? here.taskMemory() * here.slots() / slots : 0;
-        return request.on(slots, taskMemory);
+        return request.on(slots, taskMemory, 0);
     }
 
     private PlannedJob plan(JobRequest request, RunStart start) {

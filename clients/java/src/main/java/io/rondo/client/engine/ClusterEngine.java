@@ -146,6 +146,11 @@ public final class ClusterEngine implements Engine {
                 processes.stream()
                         .mapToLong(TaskMemory.ProcessSize::enginePerTask)
                         .min()
+                        .orElse(0),
+                processes.stream()
+                        .mapToLong(TaskMemory.ProcessSize::heap)
+                        .filter(heap -> heap > 0)
+                        .min()
                         .orElse(0));
     }
 

@@ -70,9 +70,16 @@ public final class JobSubmitter {
         return prepare(request, writable, SubmissionListener.NONE);
     }
 
-    /** @param news of each incremental input */
+    /**
+     * @param news of each incremental input
+     * @param pruned the number of partitions that are left out, by input
+     */
     public record Explained(
-            StageGraph graph, List<InputSplit> splits, List<News> news, List<StatefulSteps.Statefulness> state) {}
+            StageGraph graph,
+            List<InputSplit> splits,
+            List<News> news,
+            List<StatefulSteps.Statefulness> state,
+            Map<Integer, Long> pruned) {}
 
     /** The stages that {@link #prepare} would make, and what is new. It looks at no output, and recovers no run. */
     public Explained explain(JobRequest request) {
@@ -81,7 +88,12 @@ public final class JobSubmitter {
             DefinedJob defined = DefinedJob.of(request, storages);
             Targets.Preview preview = new Targets(defined, storages, paths, scope).preview();
             PlannedJob job = planner.plan(defined, preview.work());
-            return new Explained(job.graph(), job.splits(), preview.news(), job.state());
+            return new Explained(
+                    job.graph(),
+                    job.splits(),
+                    preview.news(),
+                    job.state(),
+                    preview.work().inputs().pruned());
         }
     }
 

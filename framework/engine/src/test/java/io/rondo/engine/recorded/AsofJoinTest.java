@@ -161,7 +161,7 @@ class AsofJoinTest {
         JobSizes sizes = new JobSizes(
                 List.of(1),
                 Collections.nCopies(job.steps().size(), new JobSizes.StepSize(1, 1, List.of())),
-                new Buffers(0, 0, 1),
+                new Buffers(0, 0, 1, 0),
                 List.of(),
                 Set.of(),
                 EarlyDrops.NONE,

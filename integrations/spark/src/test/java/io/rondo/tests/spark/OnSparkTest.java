@@ -14,7 +14,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,6 +81,24 @@ class OnSparkTest {
         assertEquals("0\t50\n1\t50\n", Files.readString(directory.resolve("out/counts/part-r-00000")));
         String success = Files.readString(directory.resolve("out/sum/_SUCCESS"));
         assertTrue(success.contains("\"test.seen\": 100,") && success.contains("\"test.sums\": 1\n"), success);
+    }
+
+    @Test
+    void severalTasksShareTheFrequentKeyOfAJoin() throws Exception {
+        List<String> settings = List.of(LISTING, "-Drondo.reducers=4", "-Drondo.broadcast-limit=0");
+        try (SparkProcess spark =
+                new SparkProcess(LAUNCHER, directory, "local[2]", List.of(), settings, FrequentKey.class, "out")) {
+            spark.ends(0, "SUCCEEDED");
+        }
+        List<Long> ids = new ArrayList<>();
+        for (String part : names("out").subList(1, 5)) {
+            List<String> lines = Files.readAllLines(directory.resolve("out").resolve(part));
+            assertTrue(lines.size() < FrequentKey.ROWS * 0.4, part + " has " + lines.size());
+            lines.forEach(line -> ids.add(Long.parseLong(line)));
+        }
+        assertEquals(
+                LongStream.range(0, FrequentKey.ROWS).boxed().toList(),
+                ids.stream().sorted().toList());
     }
 
     @Test

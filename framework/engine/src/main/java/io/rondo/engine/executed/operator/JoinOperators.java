@@ -64,7 +64,7 @@ final class JoinOperators {
         JoinLayout layout = layout(context);
         return new BucketJoin(
                 swaps ? join(context).swapped() : join(context),
-                swaps ? new JoinLayout(layout.right(), layout.left(), layout.result()) : layout,
+                swaps ? layout.swapped() : layout,
                 swaps,
                 ChunkReceiver.tableBytes(context),
                 context.batchHost(),

@@ -10,9 +10,6 @@ import java.util.List;
 
 /** Takes the sizes or the samples that all tasks have emitted, and makes a choice. */
 final class Planning extends ObjectOperator {
-    /** The tables of a job's joins may together take a third of a task process's heap. */
-    private static final int HEAP_DIVISOR = 3;
-
     private final OperatorContext context;
     private final List<KeyRanges.Sample> samples = new ArrayList<>();
 
@@ -54,7 +51,7 @@ final class Planning extends ObjectOperator {
         long joins = context.task().graph().stages().stream()
                 .filter(stage -> stage.planner() != PlanNode.NONE && stage.kind() == Stage.Kind.REDUCE)
                 .count();
-        long heap = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR / Math.max(1, joins);
+        long heap = context.buffers().heapForTable(joins, Runtime.getRuntime().maxMemory());
         double bytes = TableWeight.CONTENT.sum(samples);
         if (bytes <= context.buffers().broadcastLimit() && bytes + TableWeight.HEAP_ONLY.sum(samples) <= heap) {
             return JoinStrategy.BROADCAST;

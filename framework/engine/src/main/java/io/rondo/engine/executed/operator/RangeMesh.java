@@ -96,7 +96,7 @@ final class RangeMesh implements Sieves.Mesh {
 
         /** Leaves in the list the rows that still have a bit, and returns how many these are. */
         int passing(Column column, int[] rows, int count) {
-            long ofAny = hasBounds ? 0 : bitsOf(Boolean.TRUE); // only null makes a difference then
+            long ofAny = hasBounds ? 0 : bitsOf(true); // only null makes a difference then
             int found = 0;
             for (int i = 0; i < count; i++) {
                 int row = rows[i];

@@ -7,6 +7,7 @@ import io.rondo.engine.executed.table.KeyFilter;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.graph.Action;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -24,10 +25,7 @@ final class Sieves implements BatchOperator {
 
     private final Mesh mesh;
     private final BatchOperator next;
-
-    /** The column that marks them, if there are any. */
-    private final int nullRows;
-
+    private final Shape rows;
     private final TaskHost host;
     private final int[] kept = new int[Column.BATCH_ROWS];
     private int tried;
@@ -42,7 +40,7 @@ final class Sieves implements BatchOperator {
 
     private Sieves(Mesh mesh, OperatorContext context) {
         this.mesh = mesh;
-        this.nullRows = context.input().values().width() - 1;
+        this.rows = context.input().values();
         this.next = context.batches();
         this.host = context.host();
     }
@@ -54,13 +52,13 @@ final class Sieves implements BatchOperator {
                 .rangesOf(context.action(Action.Read.class).input());
         return ranges.components().stream().allMatch(rows::has)
                 ? new Sieves(new RangeMesh(ranges, rows), context)
-                : context.batches()::accept;
+                : context.batches();
     }
 
     static BatchOperator byKeys(OperatorContext context) throws Exception {
         KeyFilter filter = JoinOperators.keyFilter(context).orElse(null);
         if (filter == null) {
-            return context.batches()::accept;
+            return context.batches();
         }
         Shape shape = context.table().keys();
         List<Integer> components = context.node().keyFilter().orElseThrow().components();
@@ -78,7 +76,7 @@ final class Sieves implements BatchOperator {
     @Override
     public void accept(Batch batch) throws Exception {
         // The functions may do anything with a row that is itself null.
-        if (resting > 0 || batch.values().get(nullRows, batch.rows(), batch.count()) != null) {
+        if (resting > 0 || hasNullRow(batch)) {
             resting = Math.max(0, resting - batch.count());
             next.accept(batch);
             return;
@@ -95,6 +93,11 @@ final class Sieves implements BatchOperator {
         if (count > 0) {
             next.accept(batch.withRows(kept, count));
         }
+    }
+
+    private boolean hasNullRow(Batch batch) throws IOException {
+        Column nulls = batch.values().get(rows.width() - 1, batch.rows(), batch.count());
+        return nulls != null && Arrays.stream(batch.rows(), 0, batch.count()).anyMatch(row -> rows.isNull(nulls, row));
     }
 
     @Override

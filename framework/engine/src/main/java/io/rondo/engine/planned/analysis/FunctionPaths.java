@@ -74,6 +74,9 @@ final class FunctionPaths {
     private Boolean settled;
     private int runs;
 
+    /** Whether that is why the present instruction ends its path. */
+    private boolean meetsForeignNull;
+
     /** Takes the limits of the rows for which a function may do more than return. */
     interface Doubts {
         /** It meets a null there. */
@@ -181,7 +184,8 @@ final class FunctionPaths {
         if (term instanceof Known known && known.value() == null) {
             throw new UnknownCode();
         } else if (term instanceof Term.Foreign foreign && foreign.nullable()) {
-            require(isNeverNull.test(foreign));
+            meetsForeignNull = !isNeverNull.test(foreign);
+            require(!meetsForeignNull);
         } else if (term instanceof Component component && mayBeNull(component, path)) {
             doubts.mayThrow(with(path, component, null, Ranges.NULL));
             return with(path, component, null, NOT_NULL);
@@ -254,9 +258,15 @@ final class FunctionPaths {
         @Override
         public List<Path<Term, List<Limit>>> apply(Operation<Term> operation, Path<Term, List<Limit>> path) {
             try {
+                meetsForeignNull = false;
                 return follow(operation, path);
             } catch (RuntimeException | LinkageError unknown) {
-                doubts.unknown(path.facts(), name + doubtAbout(operation.instruction()));
+                doubts.unknown(
+                        path.facts(),
+                        name
+                                + (meetsForeignNull
+                                        ? " uses a value that may be null, as one from the other side of a join"
+                                        : doubtAbout(operation.instruction())));
                 return List.of();
             }
         }

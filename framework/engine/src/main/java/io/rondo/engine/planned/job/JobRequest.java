@@ -70,8 +70,8 @@ public record JobRequest(
     }
 
     /** The same request for other slots and memory than this machine's. */
-    public JobRequest on(int slots, long taskMemory) {
-        return with(new ReducerCount(reducers.given(), slots, taskMemory));
+    public JobRequest on(int slots, long taskMemory, long smallestHeap) {
+        return with(new ReducerCount(reducers.given(), slots, taskMemory, smallestHeap));
     }
 
     public JobRequest with(ReducerCount count) {

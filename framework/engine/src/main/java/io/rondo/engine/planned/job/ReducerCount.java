@@ -12,8 +12,9 @@ import java.util.List;
  * @param given the number if the submitter sets one, else 0
  * @param slots tasks that run at once, as far as the submitter knows
  * @param taskMemory the bytes that each of them has for tables, sorts and buffers; 0 if that is not known
+ * @param smallestHeap of the processes that may run them; 0 if they are alike, or that is not known
  */
-public record ReducerCount(int given, int slots, long taskMemory) {
+public record ReducerCount(int given, int slots, long taskMemory, long smallestHeap) {
     /** For less input than this, a second reduce costs more than it saves. */
     static final long MIN_BYTES = 32 << 20;
 
@@ -39,6 +40,10 @@ public record ReducerCount(int given, int slots, long taskMemory) {
 
     public ReducerCount(int given, int slots) {
         this(given, slots, 0);
+    }
+
+    public ReducerCount(int given, int slots, long taskMemory) {
+        this(given, slots, taskMemory, 0);
     }
 
     /** As {@code rondo.reducers} says, for one worker that has this machine and this heap to itself. */

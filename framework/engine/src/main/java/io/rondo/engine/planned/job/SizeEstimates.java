@@ -1,6 +1,6 @@
 package io.rondo.engine.planned.job;
 
-import io.rondo.engine.planned.analysis.CarriedKeys.Key;
+import io.rondo.engine.planned.analysis.CarriedKeys;
 import io.rondo.engine.planned.physical.Buffers;
 import io.rondo.engine.planned.stage.EarlyDrops;
 import io.rondo.engine.planned.stage.JobSizes;
@@ -119,8 +119,10 @@ public final class SizeEstimates {
                 splits.stream().map(List::size).toList(),
                 steps,
                 new Buffers(
-                        broadcastLimit, (int) Math.min(MAX_FOLD_BUFFER, foldBuffer == 0 ? ofTask : foldBuffer), (int)
-                                Math.max(Buffers.USUAL_BUCKETS, buckets)),
+                        broadcastLimit,
+                        (int) Math.min(MAX_FOLD_BUFFER, foldBuffer == 0 ? ofTask : foldBuffer),
+                        (int) Math.max(Buffers.USUAL_BUCKETS, buckets),
+                        reducers.smallestHeap()),
                 objectSteps,
                 presorted,
                 drops,
@@ -155,10 +157,11 @@ public final class SizeEstimates {
     }
 
     /** Adds to the chosen keys those whose join has a much smaller other side, which seems to lack some. */
-    private static List<Key> worthwhile(JobPlan plan, List<Key> possible, List<Key> chosen, List<Estimate> estimates) {
-        Map<Integer, Key> byJoin = new TreeMap<>();
+    private static List<CarriedKeys.Key> worthwhile(
+            JobPlan plan, List<CarriedKeys.Key> possible, List<CarriedKeys.Key> chosen, List<Estimate> estimates) {
+        Map<Integer, CarriedKeys.Key> byJoin = new TreeMap<>();
         chosen.forEach(key -> byJoin.put(key.join(), key));
-        for (Key key : possible) {
+        for (CarriedKeys.Key key : possible) {
             Estimate other = side(plan, key, 1 - key.side(), estimates);
             if (other.bytes * (other.share < MOST ? 2 : TINY) < side(plan, key, key.side(), estimates).bytes) {
                 byJoin.putIfAbsent(key.join(), key);
@@ -167,7 +170,7 @@ public final class SizeEstimates {
         return List.copyOf(byJoin.values());
     }
 
-    private static Estimate side(JobPlan plan, Key key, int input, List<Estimate> estimates) {
+    private static Estimate side(JobPlan plan, CarriedKeys.Key key, int input, List<Estimate> estimates) {
         return estimates.get(plan.steps().get(key.join()).inputs().get(input));
     }
 
@@ -181,7 +184,7 @@ public final class SizeEstimates {
                     : drops.keyOf(step)
                             .map(key -> all.get(step.inputs().get(key.side())))
                             .orElseGet(() -> estimate(step, all));
-            for (Key key : drops.keysAt(step)) {
+            for (CarriedKeys.Key key : drops.keysAt(step)) {
                 own = own.times(side(plan, key, 1 - key.side(), last).share);
             }
             all.add(own);

@@ -28,8 +28,14 @@ public record Workload(
      *
      * @param files of each input of files; of an incremental one, only the new
      * @param newSplits of each incremental source
+     * @param pruned for each input with partitions that no filter accepts, the number of their directories
      */
-    public record Inputs(Map<Integer, List<Found>> files, Map<Integer, List<? extends Split>> newSplits) {}
+    public record Inputs(
+            Map<Integer, List<Found>> files, Map<Integer, List<? extends Split>> newSplits, Map<Integer, Long> pruned) {
+        public Inputs(Map<Integer, List<Found>> files, Map<Integer, List<? extends Split>> newSplits) {
+            this(files, newSplits, Map.of());
+        }
+    }
 
     /** For a job that is only explained. */
     public static Workload withoutOutputs(Inputs inputs) {

@@ -7,4 +7,8 @@ import java.util.Optional;
  *
  * @param result empty if the results are passed on one by one
  */
-public record JoinLayout(Layout left, Layout right, Optional<Layout> result) {}
+public record JoinLayout(Layout left, Layout right, Optional<Layout> result) {
+    public JoinLayout swapped() {
+        return new JoinLayout(/* left= */ right, /* right= */ left, result);
+    }
+}

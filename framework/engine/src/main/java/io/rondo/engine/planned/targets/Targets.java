@@ -7,6 +7,7 @@ import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.io.Memo;
+import io.rondo.engine.planned.io.Passwords;
 import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.engine.planned.job.DefinedJob;
 import io.rondo.engine.planned.job.PathResolution;
@@ -36,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Asks the targets of one job whether it has to run, and what it then reads and writes. For one question, on one thread. */
 public final class Targets {
@@ -255,8 +257,11 @@ public final class Targets {
         }
     }
 
-    /** Adds the files of the inputs that are read whole to what is new in the others. */
-    /** @param needsAll whether to list the files of pruned partitions too, and not only their directories */
+    /**
+     * Adds the files of the inputs that are read whole to what is new in the others.
+     *
+     * @param needsAll whether to list the files of pruned partitions too, and not only their directories
+     */
     private Workload.Inputs listInputs(boolean needsAll) {
         Workload.Inputs news = increments.inputs();
         Map<Integer, List<Found>> all = new TreeMap<>(news.files());
@@ -275,16 +280,35 @@ public final class Targets {
 
     private Workload.Inputs withoutPruned(Workload.Inputs listed) {
         Map<Integer, List<Found>> read = new TreeMap<>(listed.files());
+        Map<Integer, Long> directories = new TreeMap<>();
         prunings.forEach((number, pruning) -> {
-            List<Found> kept = read.get(number).stream()
-                    .filter(found -> !found.file().directory())
-                    .toList();
-            Set<Found> pruned = pruning.among(kept);
-            read.put(
-                    number,
-                    kept.stream().filter(found -> !pruned.contains(found)).toList());
+            List<Found> all = read.get(number);
+            Set<Found> pruned = pruning.among(
+                    all.stream().filter(found -> !found.file().directory()).toList());
+            Map<Boolean, List<Found>> byFate = all.stream()
+                    .collect(Collectors.partitioningBy(found -> found.file().directory() || pruned.contains(found)));
+            read.put(number, byFate.get(false));
+            if (!byFate.get(true).isEmpty()) {
+                directories.put(
+                        number,
+                        byFate.get(true).stream()
+                                .map(Targets::directoryOf)
+                                .distinct()
+                                .count());
+                if (byFate.get(false).isEmpty()) {
+                    Warnings.notice(
+                            "No partition of "
+                                    + Passwords.hiddenIn(String.join(
+                                            ", ", plan.inputs().get(number).paths())) + " passes the job's filters.");
+                }
+            }
         });
-        return new Workload.Inputs(read, listed.newSplits());
+        return new Workload.Inputs(read, listed.newSplits(), directories);
+    }
+
+    private static String directoryOf(Found found) {
+        String uri = found.file().uri();
+        return found.file().directory() ? uri : uri.substring(0, uri.lastIndexOf('/'));
     }
 
     private boolean replacesRows() {

@@ -34,7 +34,7 @@ class MapOutputBuilderTest {
             (plan, args) ->
                     plan.read(Text.lines("in")).keyBy(line -> line).byKey().write(Text.table("out")),
             List.of());
-    private static final Shuffle SHUFFLE = Shuffle.of(0, 2, 0, Shuffle.Content.RECORDS, 3, new Buffers(0, 0, 1));
+    private static final Shuffle SHUFFLE = Shuffle.of(0, 2, 0, Shuffle.Content.RECORDS, 3, new Buffers(0, 0, 1, 0));
 
     @TempDir
     Path directory;

@@ -84,7 +84,7 @@ class DriverTest {
                         new JobSizes(
                                 List.of(1),
                                 sizes,
-                                new Buffers(0, 1 << 20, 16),
+                                new Buffers(0, 1 << 20, 16, 0),
                                 List.of(objectSteps),
                                 Set.of(),
                                 EarlyDrops.NONE,

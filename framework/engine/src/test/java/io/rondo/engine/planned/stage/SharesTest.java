@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class SharesTest {
     private static Shuffle shuffle(int id, int partitions) {
-        return Shuffle.of(id, 0, 0, Shuffle.Content.CHUNKS, partitions, new Buffers(0, 0, 1));
+        return Shuffle.of(id, 0, 0, Shuffle.Content.CHUNKS, partitions, new Buffers(0, 0, 1, 0));
     }
 
     @Test
@@ -76,6 +76,12 @@ class SharesTest {
                     .sum();
             assertTrue(weight <= 1.3 * 32 * 3000 / 16, task + " has " + weight);
         }
+    }
+
+    @Test
+    void aBroadcastMustFitTheSmallestWorker() {
+        assertEquals(50, new Buffers(0, 0, 1, 300).heapForTable(2, 6000));
+        assertEquals(1000, new Buffers(0, 0, 1, 0).heapForTable(2, 6000));
     }
 
     @Test

@@ -49,7 +49,7 @@ class StageGraphTest {
                 new JobSizes(
                         Collections.nCopies(plan.inputs().size(), 2),
                         sizes,
-                        new Buffers(100, 1 << 20, Buffers.USUAL_BUCKETS),
+                        new Buffers(100, 1 << 20, Buffers.USUAL_BUCKETS, 0),
                         onObjects,
                         Set.of(),
                         EarlyDrops.NONE,

@@ -44,7 +44,7 @@ class StageDescriberTest {
         JobSizes sizes = new JobSizes(
                 Collections.nCopies(plan.inputs().size(), 1),
                 Collections.nCopies(plan.steps().size(), new JobSizes.StepSize(1, 1, List.of())),
-                new Buffers(100, 1 << 20, Buffers.USUAL_BUCKETS),
+                new Buffers(100, 1 << 20, Buffers.USUAL_BUCKETS, 0),
                 plan.steps().stream()
                         .map(step -> new ObjectStep(step.id(), false, "of the test"))
                         .toList(),
