@@ -26,13 +26,16 @@ import io.rondo.engine.executed.segment.PagedBytes;
 import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.segment.SegmentWriter;
 import io.rondo.engine.executed.shuffle.MapOutputBuilder;
+import io.rondo.engine.planned.physical.Shares;
 import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.JobMasterClient;
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.LocationLog;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocations;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
@@ -54,8 +57,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -66,6 +72,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class ShuffleScale implements AutoCloseable {
     private static final int MAP = StageKind.MAP.stage();
+    private static final int PLAN = StageKind.PLAN.stage();
     private static final int SLOTS = 32;
 
     /**
@@ -122,7 +129,8 @@ final class ShuffleScale implements AutoCloseable {
     private long masterCalls;
     private long masterBytes;
 
-    ShuffleScale(int workers, int maps, int reducers, Path directory) throws IOException {
+    /** @param measured whether the reducers wait for a planning task, which divides the partitions */
+    ShuffleScale(int workers, int maps, int reducers, boolean measured, Path directory) throws IOException {
         this.directory = directory;
         this.maps = maps;
         this.reducers = reducers;
@@ -145,19 +153,43 @@ final class ShuffleScale implements AutoCloseable {
                 JobLevel.stamp("f"),
                 JobSubmission.fileOf("s"),
                 maps,
-                reducers,
+                measured ? reducers + 1 : reducers,
                 List.of(new JobSubmission.OutputTarget("o", "rondo:/out", false)),
-                Map.of());
+                Map.of(),
+                measured ? measuredStages() : List.of());
         machines.forEach(Machine::poll);
         job = ((ClientProtocol.Submitted) send(new JobCommand.Submit(submission))).job();
         send(new JobCommand.StoreDone(job, JobRecord.OutputStep.RESERVED));
     }
 
-    /** The arguments are the numbers of workers, maps and reducers. */
+    private List<StageSpec> measuredStages() {
+        return List.of(
+                new StageSpec(MAP, "", maps, List.of(), List.of(), false),
+                new StageSpec(PLAN, "", 1, List.of(MAP), List.of(), false),
+                new StageSpec(StageKind.REDUCE.stage(), "", reducers, List.of(MAP), List.of(PLAN), true));
+    }
+
+    /** For a first partition that has a fifth of all rows, as evenly spaced maps report it. */
+    private Choice shares() {
+        long[] weights = new long[reducers];
+        Arrays.setAll(weights, partition -> partition == 0 ? reducers / 4 : 1);
+        NavigableMap<Integer, long[]> reported = new TreeMap<>();
+        for (int map = 0; map < maps; map += maps / 50 + 1) {
+            reported.put(map, weights);
+        }
+        return new Choice(
+                Shares.of(0, reported, new long[reducers], reducers, true).encode(), List.of());
+    }
+
+    /** The arguments are the numbers of workers, maps and reducers, and perhaps the word {@code measured}. */
     public static void main(String[] args) throws Exception {
         Path directory = Files.createTempDirectory("shuffle-scale");
         try (ShuffleScale scale = new ShuffleScale(
-                Integer.parseInt(args[0]), Integer.parseInt(args[1]), Integer.parseInt(args[2]), directory)) {
+                Integer.parseInt(args[0]),
+                Integer.parseInt(args[1]),
+                Integer.parseInt(args[2]),
+                args.length > 3,
+                directory)) {
             System.out.println(scale.run());
             long withCore = usedHeap();
             scale.core = null;
@@ -355,6 +387,8 @@ final class ShuffleScale implements AutoCloseable {
                     service.add(id, name.equals(machines.get(0).name) ? withOwnFile(id) : output);
                     report(new Report.MapDone(id, 0, Map.of("rondo.map-output-bytes", 64L << 20)));
                     mapsDone++;
+                } else if (id.stage() == PLAN) {
+                    report(new Report.Planned(id, shares()));
                 } else if (reducing) {
                     report(new Report.Prepared(id, new ChunkRef(new ChunkId("t", id.task(), 0, 0), 1, 1), Map.of()));
                     reducersDone++;

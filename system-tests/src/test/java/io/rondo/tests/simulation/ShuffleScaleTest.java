@@ -20,7 +20,7 @@ class ShuffleScaleTest {
 
     @Test
     void theTasksOfATerabyte(@TempDir Path directory) throws Exception {
-        try (ShuffleScale scale = new ShuffleScale(WORKERS, MAPS, REDUCERS, directory)) {
+        try (ShuffleScale scale = new ShuffleScale(WORKERS, MAPS, REDUCERS, false, directory)) {
             ShuffleScale.Costs costs = scale.run();
 
             assertTrue(costs.records() < 2 * (MAPS + REDUCERS) + 10, costs::toString);
@@ -35,6 +35,15 @@ class ShuffleScaleTest {
                 assertTrue(reducer.connections() <= 4, costs::toString);
                 assertTrue(reducer.metadataBytes() < 16L * MAPS, costs::toString);
             }
+        }
+    }
+
+    @Test
+    void measuringItAddsOneTask(@TempDir Path scratch) throws Exception {
+        try (ShuffleScale scale = new ShuffleScale(WORKERS, MAPS / 8, REDUCERS / 8, true, scratch)) {
+            ShuffleScale.Costs costs = scale.run();
+
+            assertTrue(costs.records() < 2 * (MAPS + REDUCERS) / 8 + 12, costs::toString);
         }
     }
 }

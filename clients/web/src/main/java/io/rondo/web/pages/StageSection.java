@@ -12,6 +12,7 @@ import static io.rondo.web.html.Widgets.row;
 import static io.rondo.web.html.Widgets.section;
 
 import io.rondo.base.text.Quantities;
+import io.rondo.engine.recorded.CounterNames;
 import io.rondo.jobmaster.client.profile.WorkKind;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.HeapUse;
@@ -78,6 +79,9 @@ record StageSection(JobProfile job, ShownStage shown, StageProfile stage) {
                         " · ",
                         count(stage.finished(), "finished task"),
                         files == 0 ? "" : " · " + count(files, "file"),
+                        chosen(CounterNames.IDLE_TASKS, " had nothing to read, since the shuffle was small"),
+                        chosen(CounterNames.SPLIT_PARTITION_TASKS, " took a part of a heavy partition"),
+                        chosen(CounterNames.SWAPPED_JOIN_TASKS, " built from the other side, which was smaller"),
                         stage.finished() == 0
                                 ? ""
                                 : spills == 0
@@ -159,6 +163,11 @@ record StageSection(JobProfile job, ShownStage shown, StageProfile stage) {
         return kind == WorkKind.SPILLING && stage.counter(AttemptRun.SPILLS) == 0
                 ? "writing the shuffle"
                 : kind.label();
+    }
+
+    /** What a planning task has chosen for some tasks. */
+    private String chosen(String counter, String what) {
+        return stage.counter(counter) == 0 ? "" : " · " + count(stage.counter(counter), "task") + what;
     }
 
     private Html work() {

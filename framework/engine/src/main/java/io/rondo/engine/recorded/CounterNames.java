@@ -26,8 +26,14 @@ public final class CounterNames {
     /** The rows that were dropped before joins which they would not have outlasted. */
     public static final String SIEVED_RECORDS = "rondo.sieved-records";
 
-    /** The tasks of a join that have taken a part of a heavy partition. */
+    /** The tasks that have taken a part of a heavy partition. */
     public static final String SPLIT_PARTITION_TASKS = "rondo.split-partition-tasks";
+
+    /** The tasks that got nothing to read, since their shuffle was smaller than it might have been. */
+    public static final String IDLE_TASKS = "rondo.idle-tasks";
+
+    /** The tasks of an inner join that built their tables from the side which was estimated to be the larger. */
+    public static final String SWAPPED_JOIN_TASKS = "rondo.swapped-join-tasks";
 
     /** The counter of the milliseconds for which lent threads have worked. */
     public static final String LENT_MILLIS = "rondo.lent-ms";

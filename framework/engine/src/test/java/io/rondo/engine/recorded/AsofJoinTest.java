@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -165,7 +166,7 @@ class AsofJoinTest {
                 List.of(),
                 Set.of(),
                 EarlyDrops.NONE,
-                Set.of());
+                Map.of());
         assertTrue(PhysicalPlanner.plan(job, sizes).physical().nodes().stream()
                 .anyMatch(node -> node.operator() == OperatorKind.ASOF_JOIN));
     }

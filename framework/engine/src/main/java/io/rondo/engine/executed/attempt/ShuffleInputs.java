@@ -61,6 +61,9 @@ final class ShuffleInputs implements AutoCloseable {
         }
         if (!parts.stream().allMatch(Shares.Part::isWhole)) {
             task.count(CounterNames.SPLIT_PARTITION_TASKS, 1);
+        } else if (parts.isEmpty()
+                && shuffle.id() == graph.head(stage, task.index()).shuffle()) {
+            task.count(CounterNames.IDLE_TASKS, 1);
         }
         if (hadTurn) {
             turn.take();

@@ -65,6 +65,9 @@ public final class TaskAttempt implements TaskHost, Closeable {
     private final Warnings.Watch warnings;
     private final ConnectorMemory connectors;
     private final List<CheckedEmitter<Object, Object>> sent = new ArrayList<>();
+    /** Those among them that only a planning task reads. */
+    private final List<CheckedEmitter<Object, Object>> statistics = new ArrayList<>();
+
     private final List<CheckedEmitter<Object, Object>> written = new ArrayList<>();
     private final Map<Integer, CheckedEmitter<Object, Object>> emitterOfOutput = new HashMap<>();
     private final Map<String, Long> countedBySteps = new HashMap<>();
@@ -231,7 +234,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
 
     /** The records that the steps have left for shuffles. */
     public long sentRecords() {
-        return records(sent) + batchHost.offered();
+        return records(sent) - records(statistics) + batchHost.offered();
     }
 
     /** The records that the steps have written to their outputs. */
@@ -372,6 +375,9 @@ public final class TaskAttempt implements TaskHost, Closeable {
     public Emitter<Object, Object> guard(Shuffle shuffle, Emitter<Object, Object> encoding) {
         sent.add(new CheckedEmitter<>(
                 attempt, encoding, Work.SORTING, shuffle.format(plan()).isRaw()));
+        if (shuffle.content() == Shuffle.Content.STATISTICS) {
+            statistics.add(sent.get(sent.size() - 1));
+        }
         return sent.get(sent.size() - 1);
     }
 

@@ -61,12 +61,17 @@ final class DirectoryBuffer implements Closeable {
     }
 
     private Directory newDirectory(String name) {
-        if (directories.size() == MAX_DIRECTORIES) {
+        requireRoom(directories.size());
+        return new Directory(paths.apply(name));
+    }
+
+    /** Throws unless a task that has so many directories may have another. */
+    static void requireRoom(int directories) {
+        if (directories == MAX_DIRECTORIES) {
             throw new RefusedDirectory(
                     "A task writes to more than " + MAX_DIRECTORIES
                             + " directories or partitions. Name fewer, or group the records by their directory first, with more reducers.");
         }
-        return new Directory(paths.apply(name));
     }
 
     private void spill() throws IOException {

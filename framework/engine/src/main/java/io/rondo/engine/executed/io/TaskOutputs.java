@@ -1,7 +1,6 @@
 package io.rondo.engine.executed.io;
 
 import io.rondo.api.Emitter;
-import io.rondo.api.Function1;
 import io.rondo.api.codec.ByteView;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.OutputFile;
@@ -10,16 +9,17 @@ import io.rondo.api.io.RecordWriter;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.base.error.Finding;
-import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.Excerpt;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.bytecode.PlainRecords;
+import io.rondo.engine.data.codec.Pair;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.Participant;
 import io.rondo.engine.planned.physical.OperatorKind;
+import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.recorded.graph.ColumnDirectories;
@@ -191,31 +191,84 @@ public final class TaskOutputs implements Closeable {
     }
 
     private OpenOutput toDirectories(int output, OutputPlan<Object, Object> plan) throws IOException {
-        Function1<Object, String> names = plan.directory().orElseThrow();
-        DirectoryBuffer buffer = held(new DirectoryBuffer(
-                plan.types(),
-                host.scratch(),
-                names instanceof ColumnDirectories ? DirectoryNames::checked : DirectoryNames::path));
+        Directories files = new Directories(output, plan);
+        if (stage.kind() != Stage.Kind.MAP
+                && graph.physical().shuffle(graph.head(stage, task).shuffle()).content()
+                        == Shuffle.Content.BY_DIRECTORY) {
+            return new OpenOutput(files::writeSorted, Optional.empty(), files);
+        }
+        DirectoryBuffer buffer = held(new DirectoryBuffer(plan.types(), host.scratch(), files::pathOf));
         Emitter<Object, Object> emitter = (key, value) -> {
             try {
-                buffer.add(directory(names, value), key, value);
+                buffer.add(plan.directoryOf(value), key, value);
             } catch (IOException e) {
                 throw unwritable(plan, e);
             }
         };
         return new OpenOutput(emitter, Optional.empty(), () -> {
-            List<String> named = plan.namedPartitions();
             for (DirectoryBuffer.Directory directory; (directory = buffer.take()) != null; ) {
-                Part part = part(output, plan, directory.path(), named);
-                directory.copyTo((key, value) -> write(part.writer, key, value), host::progress);
-                release(part.writer, part.file);
+                files.begin(directory.path());
+                directory.copyTo((key, value) -> write(files.present.writer, key, value), host::progress);
             }
             release(buffer);
-            for (String path : toEmpty(output, named)) {
-                Part part = part(output, plan, path, named);
-                release(part.writer, part.file);
-            }
+            files.close();
         });
+    }
+
+    /** The files of a partitioned output, of which one is open at a time. */
+    private final class Directories implements Closeable {
+        private final int output;
+        private final OutputPlan<Object, Object> plan;
+        private final List<String> named;
+        private Part present;
+        private String name;
+        private int count;
+
+        Directories(int output, OutputPlan<Object, Object> plan) {
+            this.output = output;
+            this.plan = plan;
+            this.named = plan.namedPartitions();
+        }
+
+        String pathOf(String directory) {
+            return plan.directory().orElseThrow() instanceof ColumnDirectories
+                    ? DirectoryNames.checked(directory)
+                    : DirectoryNames.path(directory);
+        }
+
+        void begin(String path) throws IOException {
+            end();
+            present = part(output, plan, path, named);
+        }
+
+        private void end() throws IOException {
+            if (present != null) {
+                release(present.writer, present.file);
+                present = null;
+            }
+        }
+
+        /** Takes the records of a shuffle that is sorted by directory. */
+        void writeSorted(Object directory, Object pair) {
+            try {
+                if (!directory.equals(name)) {
+                    name = (String) directory;
+                    DirectoryBuffer.requireRoom(count++);
+                    begin(pathOf(name));
+                }
+                write(present.writer, ((Pair) pair).key(), ((Pair) pair).value());
+            } catch (IOException e) {
+                throw unwritable(plan, e);
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            for (String path : toEmpty(output, named)) {
+                begin(path);
+            }
+            end();
+        }
     }
 
     /**
@@ -224,16 +277,6 @@ public final class TaskOutputs implements Closeable {
      */
     private List<String> toEmpty(int output, List<String> named) {
         return task == 0 ? replaced.addNamed(output, named) : List.of();
-    }
-
-    private static String directory(Function1<Object, String> names, Object value) {
-        try {
-            return names.apply(value);
-        } catch (RondoException refusal) {
-            throw refusal;
-        } catch (Exception e) {
-            throw new IllegalArgumentException("The function that names the record's directory has failed: " + e, e);
-        }
     }
 
     private Part part(int output, OutputPlan<Object, Object> plan, String directory, List<String> named)
@@ -247,7 +290,8 @@ public final class TaskOutputs implements Closeable {
             replaced.add(output, directory, named);
             return host.create(output, path);
         }));
-        if (!directory.isEmpty() || !host.adds(output)) {
+        // A planning task may have left a task without a share.
+        if (!directory.isEmpty() || !(host.adds(output) || (stage.divider().isPresent() && task > 0))) {
             file.create();
         }
         return new Part(held(format.open(file)), file);

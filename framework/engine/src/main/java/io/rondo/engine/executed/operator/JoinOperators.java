@@ -61,6 +61,9 @@ final class JoinOperators {
                 .shares(task.stage(), task.host()::choice)
                 .filter(shares -> shares.streamed() == context.shuffle().id())
                 .isPresent();
+        if (swaps) {
+            context.host().count(CounterNames.SWAPPED_JOIN_TASKS, 1);
+        }
         JoinLayout layout = layout(context);
         return new BucketJoin(
                 swaps ? join(context).swapped() : join(context),

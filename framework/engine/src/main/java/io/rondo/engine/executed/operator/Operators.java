@@ -6,6 +6,7 @@ import io.rondo.api.Function2;
 import io.rondo.engine.data.codec.Pair;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
+import io.rondo.engine.recorded.graph.OutputPlan;
 import java.util.Optional;
 
 /** Makes the operator that a node of the physical plan names. */
@@ -55,6 +56,7 @@ public final class Operators {
             case BROADCAST_JOIN_TO_OBJECTS -> JoinOperators.broadcastJoinToObjects(context);
             case MERGE_JOIN -> JoinOperators.mergeJoin(context);
 
+            case NAME_DIRECTORIES -> nameDirectories(context);
             case HOLD -> hold(context);
             case RELEASE -> new MapperOperator(context, Pair::unpack, Action.Code.CHANGES_KEYS);
             case HOLD_COLUMNS -> HeldRecords.sender(context);
@@ -97,6 +99,13 @@ public final class Operators {
         ObjectOperator rejects = forwarding(context.objects());
         context.form(Form.Rejects.class).tap().connect(rejects);
         return rejects;
+    }
+
+    private static Operator nameDirectories(OperatorContext context) {
+        OutputPlan<?, ?> output =
+                context.plan().outputs().get(context.action(Action.Write.class).output());
+        Emitter<Object, Object> out = context.objects();
+        return forwarding((key, value) -> out.emit(output.directoryOf(value), new Pair(key, value)));
     }
 
     private static Operator hold(OperatorContext context) {

@@ -87,7 +87,12 @@ final class Senders {
     }
 
     private static long allowed(OperatorContext context) {
-        return context.buffers().foldBuffer() / context.task().stage().sends().size();
+        return context.buffers().foldBuffer()
+                / Math.max(
+                        1,
+                        context.task().stage().sends().stream()
+                                .filter(sent -> sent.content() != Shuffle.Content.STATISTICS)
+                                .count());
     }
 
     /** Whether the records go to a reducer under their own keys, which may repeat since no fold has merged them. */

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What one task has sent to each partition of a shuffle, for the planning task that makes a join's {@link Shares}.
+ * What one task has sent to each partition of a shuffle, for the planning task that makes a stage's {@link Shares}.
  *
  * @param sender counts the tasks of all stages that send the shuffle
  * @param weights bytes, and for each row what it takes in a table besides
@@ -58,7 +58,7 @@ record SentWeights(int shuffle, int sender, long[] weights) {
     }
 
     /**
-     * An inner join streams its heavier side, and any other its left one.
+     * An inner join streams its heavier side, and any other step its left or only one.
      *
      * @param context of the planning task's operator, which names the left side's shuffle
      */
@@ -82,10 +82,15 @@ record SentWeights(int shuffle, int sender, long[] weights) {
         }
         long[] ofLeft = sums(streamed, left.partitions());
         long[] ofRight = sums(held, left.partitions());
-        return context.action(Action.Join.class).type() == JoinType.INNER
-                        && Arrays.stream(ofRight).sum() > Arrays.stream(ofLeft).sum()
-                ? Shares.of(right, held, ofLeft)
-                : Shares.of(left.id(), streamed, ofRight);
+        long leftWeight = Arrays.stream(ofLeft).sum();
+        long rightWeight = Arrays.stream(ofRight).sum();
+        int usual = context.node().partitions();
+        int tasks =
+                usual == 0 ? left.partitions() : Shares.tasksFor(leftWeight + rightWeight, usual, left.partitions());
+        Action action = context.step().action();
+        return action instanceof Action.Join join && join.type() == JoinType.INNER && rightWeight > leftWeight
+                ? Shares.of(right, held, ofLeft, tasks, true)
+                : Shares.of(left.id(), streamed, ofRight, tasks, !(action instanceof Action.Gather));
     }
 
     private static long[] sums(Map<Integer, long[]> bySender, int partitions) {

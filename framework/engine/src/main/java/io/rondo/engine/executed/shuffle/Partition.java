@@ -90,8 +90,9 @@ public final class Partition implements Closeable {
                     segments, Order.SORT, flat, keys, new KeyRecoding(flat.withLists(), format.keys(), keys), settings);
         }
         Order merge = format.fold().isPresent() ? Order.MERGE_FOLDED : Order.MERGE;
-        Order order =
-                shuffle.content() != Shuffle.Content.RECORDS ? Order.AS_SENT : shuffle.presorted() ? merge : Order.SORT;
+        Order order = shuffle.content() != Shuffle.Content.RECORDS && shuffle.content() != Shuffle.Content.BY_DIRECTORY
+                ? Order.AS_SENT
+                : shuffle.presorted() ? merge : Order.SORT;
         return new Partition(segments, order, flat, format.keys(), settings);
     }
 

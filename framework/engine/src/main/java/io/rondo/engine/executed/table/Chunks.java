@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Encodes up to a batch of rows, column after column, to travel or to spill. The
@@ -25,6 +26,7 @@ import java.util.Map;
  *          | COMPACT column [bytes]                                          the numbers of a text are its lengths
  * numbers  base:int64 width:byte (number - base):width...                    dates too, as year:month:day
  * strings  (slot | SLOTS+slot delimited | NOT_KEPT delimited)...             short ones are repeated by their slot
+ * records  length chunk                                                      with a column for each component
  * others   delimited...
  * </pre>
  *
@@ -48,6 +50,7 @@ public final class Chunks {
     private final Map<Compact, Column> passing = new EnumMap<>(Compact.class);
 
     private final Map<Integer, PackedTexts> packedTexts = new HashMap<>();
+    private final Map<Integer, Optional<NestedColumns>> nested = new HashMap<>();
     private final Column decoded = Column.ofObjects(Column.BATCH_ROWS);
     private final ByteOutput texts = new ByteOutput(256);
     private final ByteInput in = new ByteInput();
@@ -262,6 +265,8 @@ public final class Chunks {
         } else if (schema.type(column) == String.class) {
             writtenStrings = writtenStrings != null ? writtenStrings : new ChunkStrings(schema.codec(column));
             objectBytes += writtenStrings.write(objects, rows, from, count, out);
+        } else if (nested(column) != null) {
+            objectBytes += nested(column).write(objects, rows, from, count, out);
         } else {
             int before = out.position;
             Delimited<Object> codec = schema.codec(column);
@@ -270,6 +275,12 @@ public final class Chunks {
             }
             objectBytes += schema.type(column).isEnum() ? 0 : Schema.weighEncoded(count, out.position - before);
         }
+    }
+
+    /** Null unless the column has records that are taken apart. */
+    private NestedColumns nested(int column) {
+        return nested.computeIfAbsent(column, first -> NestedColumns.of(schema.type(column)))
+                .orElse(null);
     }
 
     /** Estimates the memory of the objects that all chunks so far will be decoded into. */
@@ -419,6 +430,8 @@ public final class Chunks {
         } else if (schema.type(column) == String.class) {
             readStrings = readStrings != null ? readStrings : new ChunkStrings(schema.codec(column));
             readStrings.read(in, objects, at, count);
+        } else if (nested(column) != null) {
+            nested(column).read(in, objects, at, count);
         } else {
             Delimited<Object> codec = schema.codec(column);
             for (int i = 0; i < count; i++) {

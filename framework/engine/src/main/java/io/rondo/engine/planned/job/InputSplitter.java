@@ -15,7 +15,9 @@ import io.rondo.engine.planned.listing.InputFiles;
 import io.rondo.engine.planned.listing.InputFiles.Found;
 import io.rondo.engine.planned.listing.WholeFiles;
 import io.rondo.engine.planned.stage.JobLimits;
+import io.rondo.engine.planned.stage.ObjectStep;
 import io.rondo.engine.recorded.InputSplit;
+import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.reject.TappedInput;
@@ -52,6 +54,10 @@ final class InputSplitter {
 
     /** How the files of an input become splits, from the freest way to the strictest. */
     enum Cut {
+        /** Its tasks write no file, and read only columns. */
+        COLUMNS_TO_SHUFFLE,
+        /** They write no file. */
+        TO_SHUFFLE,
         /** Splits get smaller if slots would idle. */
         FITTED,
         /** They have the split size. */
@@ -66,17 +72,16 @@ final class InputSplitter {
 
     private final Function<String, Storage> storages;
     private final long splitBytes;
-    private final int slots;
+    private final MapTasks tasks;
     private final Map<String, String> settings;
 
     /**
      * @param storages finds the storage of a URI
      * @param splitBytes the size up to which slices are packed together
      * @param settings those of the job, which may name the compression of its inputs
-     * @param slots the tasks that run at once, for which splits get smaller; 1 to keep their size
      */
-    InputSplitter(Function<String, Storage> storages, long splitBytes, Map<String, String> settings, int slots) {
-        this.slots = slots;
+    InputSplitter(Function<String, Storage> storages, long splitBytes, Map<String, String> settings, MapTasks tasks) {
+        this.tasks = tasks;
         this.storages = storages;
         this.splitBytes = splitBytes;
         this.settings = settings;
@@ -84,6 +89,9 @@ final class InputSplitter {
 
     List<InputSplit> split(JobPlan plan, Workload.Inputs inputs, IntFunction<Cut> cuts) {
         List<InputSplit> splits = new ArrayList<>();
+        long ofJob = inputs.files().values().stream()
+                .mapToLong(InputSplitter::bytesOf)
+                .sum();
         for (int input = 0; input < plan.inputs().size(); input++) {
             InputPlan<?, ?> description = plan.inputs().get(input);
             if (description.source().isPresent()) {
@@ -103,11 +111,35 @@ final class InputSplitter {
                         inputs.files().get(input),
                         uncut,
                         plan.numbers(input) || cut.compareTo(Cut.IN_ORDER) >= 0,
-                        cut));
+                        cut,
+                        ofJob));
             }
         }
         requireTaskLimit(splits.size());
         return splits;
+    }
+
+    private static long bytesOf(List<Found> files) {
+        return files.stream().mapToLong(found -> found.file().length()).sum();
+    }
+
+    /** Merges all splits of the inputs that one task must read. */
+    static void readAlone(JobPlan plan, List<ObjectStep> objectSteps, List<List<InputSplit>> byInput) {
+        for (ObjectStep found : objectSteps) {
+            if (found.alone()
+                    && plan.steps().get(found.step()).action() instanceof Action.Read read
+                    && byInput.get(read.input()).size() > 1) {
+                List<InputSplit> splits = byInput.get(read.input());
+                List<FileSlice> all = splits.stream()
+                        .flatMap(split -> split.slices().stream())
+                        .toList();
+                if (splits.get(0).ofSource().isEmpty() && all.size() <= MAX_SLICES) {
+                    byInput.set(read.input(), List.of(new InputSplit(read.input(), all)));
+                } else if (found.needsFiles()) {
+                    found.refuseLostFiles();
+                }
+            }
+        }
     }
 
     private static void requireTaskLimit(int splits) {
@@ -145,15 +177,15 @@ final class InputSplitter {
      * @param inOrder whether the splits must have the files in their order, wherever these lie
      */
     private List<InputSplit> fromFiles(
-            int input, Input<?, ?> description, List<Found> files, boolean uncut, boolean inOrder, Cut cut) {
+            int input,
+            Input<?, ?> description,
+            List<Found> files,
+            boolean uncut,
+            boolean inOrder,
+            Cut cut,
+            long ofJob) {
         Packer packer = new Packer(
-                input,
-                inOrder,
-                InputWork.splitBytes(
-                        files.stream().mapToLong(found -> found.file().length()).sum(),
-                        description.format(),
-                        splitBytes,
-                        cut == Cut.FITTED ? slots : 1));
+                input, inOrder, tasks.splitBytes(bytesOf(files), ofJob, description.format(), cut, splitBytes));
         Optional<String> compression = WholeFiles.namedCompression(description, settings);
         try {
             for (Found found : files) {
@@ -201,22 +233,6 @@ final class InputSplitter {
             blocks.forEach(block -> cut(block, compression, Math.max(1, packer.most / GROWTH), GROWTH, null, packer));
         } else {
             packer.add(all, named.isPresent() || whole ? GROWTH * file.length() : file.length());
-        }
-    }
-
-    /** The slots for which splits may get smaller. */
-    int slots() {
-        return slots;
-    }
-
-    /** Whether neither its name nor its first bytes say that a slice's file is compressed. */
-    boolean isPlain(FileSlice slice) {
-        try {
-            return Compressions.declared(slice).isEmpty()
-                    && (slice.length() < slice.fileLength()
-                            || !compressed(storages.apply(slice.uri()), List.of(slice)));
-        } catch (IOException | RuntimeException unreadable) {
-            return false; // its task says what is wrong with the file
         }
     }
 

@@ -93,8 +93,9 @@ public final class JobPlanner {
         JobPlan plan = defined.plan();
 
         StatefulSteps stateful = new StatefulSteps(plan);
-        InputSplitter splitter = splitter(request);
-        List<InputSplit> splits = splitter.split(plan, work.inputs(), stateful::cutOf);
+        List<ObjectStep> objectSteps = ObjectSteps.of(stateful.rule());
+        List<InputSplit> splits =
+                splitter(request).split(plan, work.inputs(), MapTasks.cuts(stateful, new Layouts(plan, objectSteps)));
 
         PlanEffects effects = stateful.effects();
         TaskCode code = new TaskCode(request.program().program(), effects);
@@ -107,30 +108,19 @@ public final class JobPlanner {
         List<List<InputSplit>> byInput = new ArrayList<>();
         plan.inputs().forEach(input -> byInput.add(new ArrayList<>()));
         splits.forEach(split -> byInput.get(split.input()).add(split));
-        List<List<InputSplit>> ofTasks = byInput;
-        List<ObjectStep> objectSteps = ObjectSteps.of(stateful.rule());
-        FewerTasks.readAlone(plan, objectSteps, byInput);
+        InputSplitter.readAlone(plan, objectSteps, byInput);
         EarlyDrops drops = withCodecs(() -> DropSearch.of(plan, byInput, storages));
-        JobSizes sizes = sizes(stateful, byInput, objectSteps, drops, request);
+        JobSizes sizes = withCodecs(() -> sizes(stateful, byInput, objectSteps, drops, request));
         stateful.noteOverruledDeclarations();
-        if (paths.local() && ReducerCount.bytes(splits) >= bytes(SettingKey.BATCH_THRESHOLD, request)) {
-            FewerTasks fewer = new FewerTasks(plan, new Layouts(plan, objectSteps), request.reducers());
-            ofTasks = fewer.splits(byInput, stateful::fixesSplitsOf);
-            sizes = fewer.partitions(sizes(stateful, ofTasks, objectSteps, drops, request));
-        }
-        sizes = withRanges(plan, effects, ofTasks, sizes, request);
 
-        StageGraph graph = cut(plan, sizes);
-        int slots = Math.min(splitter.slots(), request.reducers().busySlots());
-        ofTasks = new MoreTasks(graph, stateful, objectSteps).splits(ofTasks, slots, splitter::isPlain);
-        List<Integer> tasks = ofTasks.stream().map(List::size).toList();
-        graph = Pipelines.addTo(tasks.equals(sizes.splits()) ? graph : cut(plan, sizes.withSplits(tasks)), stateful);
-        OwnFiles.require(stateful.rule(), graph, ofTasks);
-        new StateCosts(stateful.rule(), graph, sizes, ofTasks, request.splitBytes()).note();
+        JobSizes ranged = withRanges(plan, effects, byInput, sizes, request);
+        StageGraph graph = Pipelines.addTo(withCodecs(() -> PhysicalPlanner.plan(plan, ranged)), stateful);
+        OwnFiles.require(stateful.rule(), graph, byInput);
+        new StateCosts(stateful.rule(), graph, sizes, byInput, request.splitBytes()).note();
 
         PlannedJob job = new PlannedJob(
                 graph,
-                inOrder(graph, ofTasks),
+                inOrder(graph, byInput),
                 work.outputs(),
                 settings(graph, stateful, request.settings()),
                 work.positions(),
@@ -151,7 +141,10 @@ public final class JobPlanner {
                 storages,
                 request.splitBytes(),
                 request.settings(),
-                chosen ? 1 : request.reducers().slots());
+                new MapTasks(
+                        request.reducers().busySlots(),
+                        chosen,
+                        paths.local() ? bytes(SettingKey.BATCH_THRESHOLD, request) : Long.MAX_VALUE));
     }
 
     private JobSizes sizes(
@@ -170,10 +163,6 @@ public final class JobPlanner {
             JobPlan plan, PlanEffects effects, List<List<InputSplit>> splits, JobSizes sizes, JobRequest request) {
         return withCodecs(
                 () -> sampler.withRanges(plan, sizes, new RangeSampler.Sources(request, storages, splits), effects));
-    }
-
-    private StageGraph cut(JobPlan plan, JobSizes sizes) {
-        return withCodecs(() -> PhysicalPlanner.plan(plan, sizes));
     }
 
     private <T> T withCodecs(Supplier<T> planning) {

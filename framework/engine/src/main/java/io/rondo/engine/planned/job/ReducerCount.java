@@ -76,6 +76,11 @@ public record ReducerCount(int given, int slots, long taskMemory, long smallestH
         return given > 0 ? given : (int) Math.max(forBytes(bytes), wanted);
     }
 
+    /** The most that a shuffle gets if it turns out larger than its input. */
+    int atMost(int usual, long work) {
+        return given > 0 ? given : (int) Math.max(usual, Math.min(busySlots(), work / MapTasks.MIN_WORK));
+    }
+
     private long sortMemory() {
         return Math.max(MIN_SORT_MEMORY, taskMemory * 3 / 4);
     }

@@ -43,6 +43,9 @@ public final class SizeEstimates {
     private static final double LEFT_BY_FOLD = 0.1;
     private static final double LEFT_BY_PARTIAL_FOLD = 0.6;
 
+    /** The estimated bytes of a small result, for one slot. With more slots, a wrong estimate costs more. */
+    private static final long SMALL_RESULT = 128 << 20;
+
     private static final int ROUNDS = 3;
 
     /** A side with this share of its keys thins out too little. */
@@ -74,6 +77,8 @@ public final class SizeEstimates {
         Layouts layouts = new Layouts(plan, objectSteps);
         Set<Integer> presorted = new TreeSet<>();
         List<BitSet> inputs = new ArrayList<>();
+        MeasuredSteps measurable = new MeasuredSteps(stateful, layouts, objectSteps);
+        Map<Integer, Integer> measured = new TreeMap<>();
         EarlyDrops drops = possible.with(List.of());
         List<Estimate> estimates = estimates(plan, inputBytes, drops, List.of());
         // A side that keys have thinned out may thin out another in turn.
@@ -101,15 +106,27 @@ public final class SizeEstimates {
                     && !(step.action() instanceof Action.Broadcast)
                     && !layouts.isUnsorted(step);
             long sorted = sorts ? (long) (sent(step, estimates) * work / Math.max(1, bytes)) : 0;
-            boolean small = bytes <= ReducerCount.MIN_BYTES
-                    || FewerTasks.sortsSmallResult(plan, step, (long) estimates.get(step.id()).bytes);
-            int usual = small && stateful.fixesTasksOf(step)
+            boolean isFixed = stateful.fixesTasksOf(step);
+            boolean small = (isFixed && bytes <= ReducerCount.MIN_BYTES)
+                    || sortsSmallResult(plan, step, estimates.get(step.id()).bytes * (isFixed ? 1 : reducers.slots()));
+            int usual = small
                     ? reducers.orFor(0, 0, 0)
-                    : reducers.orFor(bytes, work, sorted);
+                    : reducers.orFor(bytes, work, step.action() instanceof Action.Write ? work : sorted);
             int partitions = alone || stateful.hasOneReducer(step) ? 1 : usual;
             int chosen = sorts && !alone ? step.action().formatOf(0).partitions() : 0;
             if (reducers.areTooFewToSort(chosen > 0 ? chosen : partitions, sorted)) {
                 presorted.add(step.id());
+            }
+            if (measurable.contains(step)) {
+                partitions = measurable.mayGrow(step) ? reducers.atMost(usual, work) : usual;
+                if (step.action() instanceof Action.Join) {
+                    measured.put(step.id(), reducers.given() > 0 ? 0 : usual);
+                } else if (reducers.given() == 0
+                        && (partitions > usual
+                                || !(step.action() instanceof Action.Gather)
+                                || layouts.reachesOutput(step))) {
+                    measured.put(step.id(), usual); // else fewer tasks would save no file
+                }
             }
             steps.add(new JobSizes.StepSize((long) estimates.get(step.id()).bytes, partitions, List.of()));
         }
@@ -126,34 +143,19 @@ public final class SizeEstimates {
                 objectSteps,
                 presorted,
                 drops,
-                divisibleJoins(stateful, layouts, objectSteps));
+                measured);
     }
 
-    /** Those that make nothing of unmatched rows of one side, and whose partitions neither state nor a later join relies on. */
-    private static Set<Integer> divisibleJoins(StatefulSteps stateful, Layouts layouts, List<ObjectStep> objectSteps) {
-        List<Step> steps = stateful.plan().steps();
-        Set<Integer> divisible = new TreeSet<>();
-        BitSet reused = new BitSet();
-        for (int id = steps.size() - 1; id >= 0; id--) {
-            Step step = steps.get(id);
-            if (step.action() instanceof Action.Join join) {
-                step.inputs().forEach(reused::set);
-                if (!join.type().keepsRight()
-                        && !join.matchesNull()
-                        && join.left().partitions() == 0
-                        && join.left().partitioner().isEmpty()
-                        && (!reused.get(id) || layouts.isUnsorted(step))
-                        && !stateful.fixesTasksOf(step)
-                        && !ObjectStep.isAlone(id, objectSteps)) {
-                    divisible.add(id);
-                }
-            } else if (reused.get(id)
-                    && step.action() instanceof Action.Each each
-                    && each.code() == Action.Code.KEEPS_KEYS) {
-                step.inputs().forEach(reused::set);
-            }
-        }
-        return divisible;
+    /**
+     * Whether a step sorts a result of folds that is likely to be small. Several tasks for it would need two more stages: one chooses key
+     * ranges, and one sends the records again. Before a step with state, the answer is the same on every machine.
+     */
+    private static boolean sortsSmallResult(JobPlan plan, Step step, double bytes) {
+        return bytes < SMALL_RESULT
+                && step.action() instanceof Action.Gather sort
+                && sort.format().totalOrder()
+                && plan.leadingTo(step.id()).stream()
+                        .anyMatch(id -> id != step.id() && plan.steps().get(id).folds());
     }
 
     /** Adds to the chosen keys those whose join has a much smaller other side, which seems to lack some. */

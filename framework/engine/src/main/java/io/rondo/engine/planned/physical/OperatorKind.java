@@ -114,8 +114,10 @@ public enum OperatorKind {
     SIEVE(Takes.COLUMNS),
     /** Drops rows that a later join would find no match for. */
     SIEVE_BY_KEYS(Takes.COLUMNS),
-    /** Ends a planning task with the {@link Shares} of a join. Its shuffle is that of the left side. */
-    CHOOSE_SHARES(Takes.BORROWED_OBJECTS);
+    /** Ends a planning task with {@link Shares}. Its shuffle is that of the left side, and its partitions are the usual number of tasks. */
+    CHOOSE_SHARES(Takes.BORROWED_OBJECTS),
+    /** Leaves each record as a pair, under the name of its directory in the output. */
+    NAME_DIRECTORIES(Takes.BORROWED_OBJECTS);
 
     /** The form in which an operator gets the rows of the node before it. */
     public enum Takes {

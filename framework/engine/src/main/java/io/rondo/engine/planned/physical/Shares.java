@@ -10,19 +10,25 @@ import java.util.Map;
 import java.util.NavigableMap;
 
 /**
- * What each task of a join reads, as a planning task has chosen it by the sizes of both shuffles.
+ * What each task of a stage reads, as a planning task has chosen it by the sizes of its shuffles.
  *
- * <p>The segments of the streamed side are lined up by partition, and within one by sender. That line is cut into a piece of about
- * equal weight for each task. A cut falls inside a partition only if that is heavier than a piece, so neighbouring light partitions
- * share a task, and a heavy one gets several. Each task reads the other side's partitions whole. That is right for the joins which
- * make nothing of that side's rows without a match.
+ * <p>The segments of the streamed shuffle are lined up by partition, and within one by sender. That line is cut into a piece of about
+ * equal weight for each task that is needed, so neighbouring light partitions share a task. Where the rows of a key need not meet, a cut
+ * may fall inside a partition that is heavier than a piece. Each task of a join reads the other side's partitions whole. That is right for
+ * the joins which make nothing of that side's rows without a match.
  *
  * @param streamed the id of the shuffle whose partitions may be cut, and from which no table is built
- * @param cuts where each task begins, and where the last ends; empty if each has its own partition
+ * @param cuts where each task begins, and where the last ends; empty if each has its own partition. Further tasks read nothing.
  */
 public record Shares(int streamed, List<Cut> cuts) {
     /** Up to this many times the mean weight, a partition is no reason to cut. */
     private static final double HEAVY = 1.5;
+
+    private static final long LEAST_WEIGHT = 1 << 20;
+    private static final long USUAL_WEIGHT = 32 << 20;
+
+    /** A task asks each worker once for each of its partitions. */
+    private static final int MAX_PARTITIONS = 32;
 
     /** @param sender counts the tasks of all stages that send the shuffle */
     public record Cut(int partition, int sender) {}
@@ -39,23 +45,36 @@ public record Shares(int streamed, List<Cut> cuts) {
     }
 
     /**
+     * The number of tasks for rows of some weight. It falls below the usual one only for very little, since the code after a shuffle may be
+     * costly, and rises above it only for much, since each task leaves a file.
+     *
+     * @param usual what the size of the input suggests
+     */
+    public static int tasksFor(long weight, int usual, int partitions) {
+        long wanted = Math.max(Math.min(usual, weight / LEAST_WEIGHT), weight / USUAL_WEIGHT + 1);
+        return (int) Math.min(partitions, Math.max(wanted, (partitions - 1) / MAX_PARTITIONS + 1));
+    }
+
+    /**
      * @param bySender the weight of each partition of the streamed side, for all senders or for evenly spaced ones
      * @param others that of each partition of the other side
+     * @param cutsKeys whether a partition may be cut
      */
-    public static Shares of(int streamed, NavigableMap<Integer, long[]> bySender, long[] others) {
-        int tasks = others.length;
+    public static Shares of(
+            int streamed, NavigableMap<Integer, long[]> bySender, long[] others, int tasks, boolean cutsKeys) {
         long[] weights = others.clone();
         bySender.values().forEach(sent -> Arrays.setAll(weights, partition -> weights[partition] + sent[partition]));
-        double mean = Arrays.stream(weights).average().orElseThrow();
-        if (Arrays.stream(weights).allMatch(weight -> weight <= HEAVY * mean)) {
+        double mean = (double) Arrays.stream(weights).sum() / tasks;
+        if (tasks == weights.length
+                && (!cutsKeys || Arrays.stream(weights).allMatch(weight -> weight <= HEAVY * mean))) {
             return new Shares(streamed, List.of());
         }
         List<Cut> cuts = new ArrayList<>(List.of(new Cut(0, 0)));
         long before = 0;
-        for (int partition = 0; partition < tasks; before += weights[partition++]) {
+        for (int partition = 0; partition < weights.length; before += weights[partition++]) {
             long own = weights[partition] - others[partition];
             // Each piece would read the other side's part again.
-            boolean divides = weights[partition] > mean && own > others[partition];
+            boolean divides = cutsKeys && weights[partition] > mean && own > others[partition];
             while (cuts.size() < tasks && cuts.size() * mean < before + weights[partition]) {
                 double fraction = (cuts.size() * mean - before) / weights[partition];
                 cuts.add(
@@ -64,8 +83,8 @@ public record Shares(int streamed, List<Cut> cuts) {
                                 : new Cut(partition + (int) Math.round(fraction), 0));
             }
         }
-        cuts.add(new Cut(tasks, 0));
-        Shares shares = new Shares(streamed, cuts);
+        cuts.add(new Cut(weights.length, 0));
+        Shares shares = new Shares(streamed, cuts.stream().distinct().toList());
         return shares.encode().length <= JobLimits.MAX_CHOICE_BYTES ? shares : new Shares(streamed, List.of());
     }
 
@@ -82,10 +101,12 @@ public record Shares(int streamed, List<Cut> cuts) {
         return new Cut(partition + 1, 0);
     }
 
-    /** What a task reads of one of the two shuffles. */
+    /** What a task reads of one of its shuffles. */
     public List<Part> partsOf(int task, Shuffle shuffle) {
         if (cuts.isEmpty()) {
             return List.of(Part.whole(task));
+        } else if (task + 1 >= cuts.size()) {
+            return List.of();
         }
         Cut from = cuts.get(task);
         Cut to = cuts.get(task + 1);

@@ -55,7 +55,9 @@ public record Shuffle(
         /** Bytes and a number, for a planning task. */
         STATISTICS,
         /** The chunks of a total order, which wait for its key ranges. */
-        UNRANGED
+        UNRANGED,
+        /** The records of a partitioned output as pairs, to be sorted by the names of their directories. */
+        BY_DIRECTORY
     }
 
     private static final Codec<ByteView> BYTES = Codecs.key(ByteView.class);
@@ -132,6 +134,7 @@ public record Shuffle(
             case RECORDS, UNRANGED -> owner.action().formatOf(input);
             case CHUNKS -> ShuffleFormat.numbered(Codecs.key(DataType.of(ByteView.class)), buckets, partitions);
             case HELD -> ShuffleFormat.numbered(heldPairs(plan, owner), 1, partitions);
+            case BY_DIRECTORY -> ShuffleFormat.hashed(Codecs.key(DataType.of(String.class)), heldPairs(plan, owner), 0);
             case STATISTICS ->
                 ShuffleFormat.hashed(Codecs.key(DataType.of(byte[].class)), Codecs.value(DataType.of(Double.class)), 0);
         };

@@ -139,13 +139,13 @@ final class GraphDraft {
                         records.node(),
                         partitions,
                         values.components(),
-                        sizes.divisible().contains(step.id())),
+                        step.action() instanceof Action.Join && sizes.measured().containsKey(step.id())),
                 first -> sendInChunks(step, input, records, partitions));
     }
 
     private Shuffle next(Step step, int input, Shuffle.Content content, int partitions) {
         Shuffle shuffle = Shuffle.of(senders.size(), step.id(), input, content, partitions, sizes.buffers())
-                .spreadingNulls(sizes.divisible().contains(step.id())
+                .spreadingNulls(sizes.measured().containsKey(step.id())
                         && (content == Shuffle.Content.RECORDS || content == Shuffle.Content.CHUNKS));
         return switch (content) {
             case RECORDS ->
@@ -194,11 +194,37 @@ final class GraphDraft {
         return head;
     }
 
-    /** Lets a planning stage divide the partitions of a join's shuffles among the tasks of the stage that reads them. */
-    void divide(Step step, PlacedNode reader, Shuffle left, Shuffle right) {
-        PlacedNode weights =
-                add(step, new Operation.Weigh(List.of(left, right)), senders.get(left.id()), senders.get(right.id()));
-        PlacedNode divider = plan(step, weights, new Operation.Divide(left));
+    /** Sends the records of a partitioned output under the names of their directories. */
+    Shuffle sendByDirectory(Step step, PlacedNode records, int partitions) {
+        return send(
+                step,
+                add(step, new Operation.Fixed(OperatorKind.NAME_DIRECTORIES, 0), records),
+                next(step, 0, Shuffle.Content.BY_DIRECTORY, partitions));
+    }
+
+    /**
+     * Lets a planning stage divide the partitions of a step's shuffles among the tasks of the stage that reads them, if the step is
+     * {@linkplain JobSizes#measured measured}. Where all tasks are to work, that helps only if a partition can be cut between senders.
+     *
+     * @param sides the left one first
+     */
+    void divide(Step step, PlacedNode reader, List<Shuffle> sides) {
+        Integer usual = sizes.measured().get(step.id());
+        if (usual == null
+                || sides.get(0).partitions() == 1
+                || (usual == 0
+                        && sides.stream()
+                                .allMatch(side -> senders(side).stream()
+                                                .mapToInt(stage -> stage.tasks)
+                                                .sum()
+                                        == 1))) {
+            return;
+        }
+        PlacedNode weights = add(
+                step,
+                new Operation.Weigh(sides),
+                sides.stream().map(side -> senders.get(side.id())).toArray(PlacedNode[]::new));
+        PlacedNode divider = plan(step, weights, new Operation.Divide(sides.get(0), usual));
         reader.await(divider.stages());
         reader.stages().forEach(stage -> stage.divider = Optional.of(divider.node()));
         dividers.put(step.id(), divider);

@@ -5,6 +5,7 @@ import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -14,7 +15,8 @@ import java.util.Set;
  * @param steps by the steps' ids
  * @param objectSteps those that must not work on batches
  * @param presorted the steps whose shuffles are sorted by their senders
- * @param divisible the joins that need not keep the rows of a key in one task
+ * @param measured the steps whose partitions a planning task may divide among their tasks. Each has the number of tasks that its input
+ *     suggests, or 0 if all are to work.
  */
 public record JobSizes(
         List<Integer> splits,
@@ -23,7 +25,7 @@ public record JobSizes(
         List<ObjectStep> objectSteps,
         Set<Integer> presorted,
         EarlyDrops drops,
-        Set<Integer> divisible) {
+        Map<Integer, Integer> measured) {
 
     /**
      * @param bytes a rough estimate of what the step leaves
@@ -40,17 +42,12 @@ public record JobSizes(
     }
 
     public JobSizes with(List<StepSize> others) {
-        return new JobSizes(splits, others, buffers, objectSteps, presorted, drops, divisible);
-    }
-
-    /** The same sizes for other numbers of map tasks. */
-    public JobSizes withSplits(List<Integer> tasks) {
-        return new JobSizes(tasks, steps, buffers, objectSteps, presorted, drops, divisible);
+        return new JobSizes(splits, others, buffers, objectSteps, presorted, drops, measured);
     }
 
     /** For a plan that has no operators but those of the steps. */
     JobSizes plain() {
-        return new JobSizes(splits, steps, buffers, objectSteps, presorted, EarlyDrops.NONE, Set.of());
+        return new JobSizes(splits, steps, buffers, objectSteps, presorted, EarlyDrops.NONE, Map.of());
     }
 
     /** Whether all records of a step must go through one task, and it has no shuffle of its own to get them there. */

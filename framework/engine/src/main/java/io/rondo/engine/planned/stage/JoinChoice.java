@@ -70,7 +70,11 @@ final class JoinChoice {
         } else if (operation instanceof Operation.Weigh weigh) {
             weigh.sides().forEach(side -> wiring.leavesObjects(node, senders.get(side.id())));
         } else if (operation instanceof Operation.Divide divide) {
-            wiring.feed(node, wiring.add(node, OperatorKind.CHOOSE_SHARES).with(divide.left()));
+            wiring.feed(
+                    node,
+                    wiring.add(node, OperatorKind.CHOOSE_SHARES)
+                            .with(divide.left())
+                            .forPartitions(divide.usualTasks()));
         }
     }
 

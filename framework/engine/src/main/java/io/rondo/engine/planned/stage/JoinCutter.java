@@ -173,21 +173,13 @@ final class JoinCutter {
     }
 
     private boolean isDivisible() {
-        return sizes.divisible().contains(step.id());
+        return sizes.measured().containsKey(step.id());
     }
 
-    /** A partition is cut between its senders, so a side needs several. */
     private void divide(PlacedNode received, Shuffle left, Shuffle right) {
-        if (isDivisible()
-                && left.partitions() > 1
-                && left.id() != right.id()
-                && (hasSeveralSenders(left) || hasSeveralSenders(right))) {
-            graph.divide(step, received, left, right);
+        if (left.id() != right.id()) {
+            graph.divide(step, received, List.of(left, right));
         }
-    }
-
-    private boolean hasSeveralSenders(Shuffle shuffle) {
-        return graph.senders(shuffle).stream().mapToInt(stage -> stage.tasks).sum() > 1;
     }
 
     /** Adds both a broadcast join and one that shuffles the left side, and the planning stage that chooses one of them. */

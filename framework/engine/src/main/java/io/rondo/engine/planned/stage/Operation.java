@@ -68,11 +68,11 @@ sealed interface Operation {
     /** Emits the size that the task's records would have in a table, for a planning task. */
     record Measure(Shuffle table) implements Operation {}
 
-    /** Emits what the task has sent to each partition of a join's shuffles, for a planning task. */
+    /** Emits what the task has sent to each partition of a step's shuffles, for a planning task. */
     record Weigh(List<Shuffle> sides) implements Operation {}
 
-    /** Ends a planning task with the shares of a join's tasks. */
-    record Divide(Shuffle left) implements Operation {}
+    /** Ends a planning task with the shares of a stage's tasks. */
+    record Divide(Shuffle left, int usualTasks) implements Operation {}
 
     /** Adds records to the task's map output. */
     record Send(Shuffle shuffle) implements Operation {}

@@ -80,13 +80,25 @@ final class StageCutter {
                     || plan.outputs().get(write.output()).pieces().isPresent();
             PlacedNode rows = isOneFile && !isOneTask(input(step, 0))
                     ? graph.receive(step, graph.sendInChunks(step, 0, input(step, 0), 1))
-                    : withLookups(step);
+                    : byDirectory(step, withLookups(step));
             graph.add(step, new Operation.Write(write.output()), rows)
                     .stages()
                     .forEach(stage -> stage.outputs.add(write.output()));
             return null;
         }
         return graph.add(step, new Operation.Union(), united(step));
+    }
+
+    /** Brings the records of each directory of a partitioned output together, which would else get a file from each task. */
+    private PlacedNode byDirectory(Step write, PlacedNode rows) {
+        if (!sizes.measured().containsKey(write.id()) || isOneTask(rows)) {
+            return rows;
+        }
+        Shuffle shuffle =
+                graph.sendByDirectory(write, rows, sizes.steps().get(write.id()).partitions());
+        PlacedNode received = graph.receive(write, shuffle);
+        graph.divide(write, received, List.of(shuffle));
+        return received;
     }
 
     /**
@@ -211,6 +223,7 @@ final class StageCutter {
         }
         PlacedNode received =
                 graph.receive(step, new Operation.Receive(shuffle, gather.reduces(), gather.code()), Stage.Kind.REDUCE);
+        graph.divide(step, received, List.of(shuffle));
         received.await(tables(step));
         return withNamedOutputs(received, gather.code());
     }

@@ -5,6 +5,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.Output;
 import io.rondo.api.io.Destination;
 import io.rondo.api.io.Sink;
+import io.rondo.base.error.RondoException;
 import io.rondo.plan.pieces.FilePieces;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,18 @@ public record OutputPlan<K, V>(
                             + " has no partition columns, so replacingPartition cannot name a partition. Give write the columns.");
         }
         return List.of();
+    }
+
+    /** The name of a value's directory, which is never empty. */
+    public String directoryOf(Object value) {
+        try {
+            String name = directory.orElseThrow().apply(value);
+            return name == null || name.isEmpty() ? "null" : name;
+        } catch (RondoException refusal) {
+            throw refusal;
+        } catch (Exception e) {
+            throw new IllegalArgumentException("The function that names the record's directory has failed: " + e, e);
+        }
     }
 
     /** Empty if it goes to a sink. */

@@ -24,6 +24,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -88,7 +89,7 @@ class DriverTest {
                                 List.of(objectSteps),
                                 Set.of(),
                                 EarlyDrops.NONE,
-                                Set.of()))
+                                Map.of()))
                 .physical();
         Wire<PhysicalPlan> wire = Wire.of(PhysicalPlan.class);
         assertEquals(physical, wire.decode(wire.encode(physical)));

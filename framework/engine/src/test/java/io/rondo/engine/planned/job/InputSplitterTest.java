@@ -95,8 +95,10 @@ class InputSplitterTest {
     }
 
     private static List<List<String>> split(Folder directory, long splitBytes, Program program) {
-        List<InputSplit> splits =
-                split(new InputSplitter(uri -> directory, splitBytes, Map.of(), 1), directory, program);
+        List<InputSplit> splits = split(
+                new InputSplitter(uri -> directory, splitBytes, Map.of(), new MapTasks(1, false, Long.MAX_VALUE)),
+                directory,
+                program);
         return splits.stream()
                 .map(split -> split.slices().stream()
                         .map(slice -> slice.uri().substring("memory:/in/".length()))
@@ -156,8 +158,11 @@ class InputSplitterTest {
 
     private static List<String> compressions(Input<?, ?> input, String setting) {
         Program program = (plan, args) -> plan.read(input).write(Text.table("out"));
-        var splitter =
-                new InputSplitter(uri -> new LocalStorage(), 10_000, Map.of("rondo.input-compression", setting), 1);
+        var splitter = new InputSplitter(
+                uri -> new LocalStorage(),
+                10_000,
+                Map.of("rondo.input-compression", setting),
+                new MapTasks(1, false, Long.MAX_VALUE));
         return split(splitter, program).stream()
                 .flatMap(split -> split.slices().stream())
                 .map(slice -> slice.compression().orElse("auto"))
@@ -167,7 +172,8 @@ class InputSplitterTest {
     private static List<Long> lengths(Path file, long splitBytes) {
         Program program =
                 (plan, args) -> plan.read(Text.lines(file.toUri().toString())).write(Text.table("out"));
-        var splitter = new InputSplitter(uri -> new LocalStorage(), splitBytes, Map.of(), 1);
+        var splitter = new InputSplitter(
+                uri -> new LocalStorage(), splitBytes, Map.of(), new MapTasks(1, false, Long.MAX_VALUE));
         return split(splitter, program).stream()
                 .map(split ->
                         split.slices().stream().mapToLong(FileSlice::length).sum())
@@ -196,7 +202,8 @@ class InputSplitterTest {
     void tooManyMapTasksAreRefused() {
         Program program = (plan, args) ->
                 plan.read(Range.of(Long.MAX_VALUE, Integer.MAX_VALUE)).write(Text.table("memory:/out"));
-        InputSplitter splitter = new InputSplitter(uri -> new Folder(), 1, Map.of(), 1);
+        InputSplitter splitter =
+                new InputSplitter(uri -> new Folder(), 1, Map.of(), new MapTasks(1, false, Long.MAX_VALUE));
         RondoException refusal = assertThrows(RondoException.class, () -> split(splitter, program));
         assertEquals("too-many-tasks", refusal.code());
     }
@@ -246,7 +253,11 @@ class InputSplitterTest {
 
     private static List<Long> megabytes(Input<Long, String> input, int slots) {
         return split(
-                        new InputSplitter(uri -> new LocalStorage(), 64 << 20, Map.of(), slots),
+                        new InputSplitter(
+                                uri -> new LocalStorage(),
+                                64 << 20,
+                                Map.of(),
+                                new MapTasks(slots, false, Long.MAX_VALUE)),
                         (plan, args) -> plan.read(input).write(Text.table("out")))
                 .stream()
                 .map(split -> split.length() >> 20)

@@ -37,7 +37,8 @@ class SharesTest {
             }
             long[] others =
                     random.longs(partitions, 0, 1 + random.nextInt(5000)).toArray();
-            Shares shares = Shares.decode(Shares.of(0, reported, others).encode());
+            Shares shares = Shares.decode(Shares.of(0, reported, others, 1 + random.nextInt(partitions), seed % 4 > 0)
+                    .encode());
 
             int[] reads = new int[partitions * senders];
             for (int task = 0; task < partitions; task++) {
@@ -68,7 +69,7 @@ class SharesTest {
         for (int sender = 0; sender < 32; sender++) {
             reported.put(sender, sent);
         }
-        Shares shares = Shares.of(0, reported, new long[16]);
+        Shares shares = Shares.of(0, reported, new long[16], 16, true);
 
         for (int task = 0; task < 16; task++) {
             long weight = shares.partsOf(task, shuffle(0, 16)).stream()
@@ -85,10 +86,19 @@ class SharesTest {
     }
 
     @Test
+    void tasksFollowTheWeight() {
+        assertEquals(1, Shares.tasksFor(1000, 8, 16));
+        assertEquals(3, Shares.tasksFor(3 << 20, 8, 16));
+        assertEquals(8, Shares.tasksFor(100 << 20, 8, 16));
+        assertEquals(16, Shares.tasksFor(1L << 30, 8, 16));
+        assertEquals(100, Shares.tasksFor(1000, 3200, 3200));
+    }
+
+    @Test
     void evenPartitionsStayAsTheyAre() {
         assertEquals(
                 List.of(),
-                Shares.of(0, new TreeMap<>(Map.of(0, new long[] {10, 14, 9})), new long[3])
+                Shares.of(0, new TreeMap<>(Map.of(0, new long[] {10, 14, 9})), new long[3], 3, true)
                         .cuts());
     }
 }

@@ -20,6 +20,7 @@ import io.rondo.engine.recorded.graph.Step;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -53,7 +54,7 @@ class StageGraphTest {
                         onObjects,
                         Set.of(),
                         EarlyDrops.NONE,
-                        Set.of()));
+                        Map.of()));
     }
 
     /** Each stage with those that it reads and those that it awaits. */

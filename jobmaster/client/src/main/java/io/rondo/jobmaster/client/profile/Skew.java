@@ -4,6 +4,7 @@ import static io.rondo.base.text.Quantities.count;
 import static io.rondo.base.text.Quantities.duration;
 import static io.rondo.base.text.Quantities.percent;
 
+import io.rondo.engine.recorded.CounterNames;
 import io.rondo.jobmaster.client.profile.Finding.Cause;
 import io.rondo.jobmaster.client.protocol.FrequentKey;
 import io.rondo.jobmaster.client.protocol.StageProfile;
@@ -66,7 +67,7 @@ public final class Skew {
     }
 
     private static int others(StageProfile stage, LargestTask task) {
-        return stage.finished() - (task.running() ? 0 : 1);
+        return stage.finished() - (int) stage.counter(CounterNames.IDLE_TASKS) - (task.running() ? 0 : 1);
     }
 
     /** Empty partitions are no skew, unless a frequent key explains them: a stage may merely have more tasks than it needs. */

@@ -7,6 +7,7 @@ import static io.rondo.base.text.Quantities.duration;
 import static io.rondo.base.text.Quantities.percent;
 
 import io.rondo.base.text.ShellWords;
+import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.IdleStep;
 import io.rondo.jobmaster.client.profile.Finding.Cause;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
@@ -62,7 +63,9 @@ record StageDiagnosis(StageProfile stage, StageSpec spec, double slots) {
                         stuck(),
                         slowWorker(),
                         skew.or(this::onlyPartition),
-                        skew.isPresent() && largestIsLongest() ? Optional.<Finding>empty() : outlier(),
+                        (skew.isPresent() && largestIsLongest()) || stage.counter(CounterNames.IDLE_TASKS) > 0
+                                ? Optional.<Finding>empty()
+                                : outlier(),
                         idleCores(),
                         smallFiles().or(this::tinyTasks),
                         spilling(),

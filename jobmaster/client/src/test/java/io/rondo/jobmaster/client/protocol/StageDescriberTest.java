@@ -50,7 +50,7 @@ class StageDescriberTest {
                         .toList(),
                 Set.of(),
                 EarlyDrops.NONE,
-                Set.of());
+                Map.of());
         return new StageNumbers(PhysicalPlanner.plan(plan, sizes)).specs();
     }
 

@@ -1,7 +1,6 @@
 package io.rondo.engine.planned.job;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Aggregates;
 import io.rondo.api.Combiner;
@@ -13,11 +12,13 @@ import io.rondo.api.Reducer;
 import io.rondo.api.SaveMode;
 import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFormat;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.sampling.KeySampler;
 import io.rondo.engine.planned.JobSubmitter;
+import io.rondo.engine.planned.job.InputSplitter.Cut;
 import io.rondo.engine.recorded.InputSplit;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class MoreTasksTest {
+class MapTasksTest {
     private static final byte[] TEXT = "one two\n".repeat(512 << 10).getBytes(StandardCharsets.UTF_8);
 
     @TempDir
@@ -76,13 +77,6 @@ class MoreTasksTest {
         }
     }
 
-    record Average() implements Combiner<Long> {
-        @Override
-        public Long combine(Long a, Long b) {
-            return (a + b) / 2;
-        }
-    }
-
     @BeforeAll
     static void write() throws IOException {
         lines = Files.write(directory.resolve("lines"), TEXT);
@@ -106,7 +100,6 @@ class MoreTasksTest {
                         uri -> new LocalStorage(), new PathResolution(true), KeySampler::withRanges)
                 .prepare(request, output -> {});
         assertEquals(job.splits().size(), job.graph().stages().get(0).tasks());
-        assertTrue(job.reducers() <= 1, "the part files stay");
         return job.splits();
     }
 
@@ -120,12 +113,12 @@ class MoreTasksTest {
 
     @Test
     void eachSlotGetsAPieceOfAtLeastOneMebibyte() {
-        assertEquals(1, splits(lines, 1, Map.of(), MoreTasksTest::reduced).size());
-        assertEquals(3, tasks(MoreTasksTest::reduced));
-        assertEquals(4, splits(lines, 64, Map.of(), MoreTasksTest::reduced).size());
+        assertEquals(1, splits(lines, 1, Map.of(), MapTasksTest::reduced).size());
+        assertEquals(3, tasks(MapTasksTest::reduced));
+        assertEquals(4, splits(lines, 64, Map.of(), MapTasksTest::reduced).size());
         assertEquals(
                 1,
-                splits(lines, 64, Map.of("rondo.split-size", "64m"), MoreTasksTest::reduced)
+                splits(lines, 64, Map.of("rondo.split-size", "64m"), MapTasksTest::reduced)
                         .size());
     }
 
@@ -133,29 +126,35 @@ class MoreTasksTest {
     void slotsForWhichMemoryIsShortGetNoPiece() {
         assertEquals(
                 3,
-                splits(lines, 64, Map.of("rondo.worker-memory", "72m"), MoreTasksTest::reduced)
+                splits(lines, 64, Map.of("rondo.worker-memory", "72m"), MapTasksTest::reduced)
                         .size());
         assertEquals(
                 2,
-                splits(lines, 64, Map.of("rondo.worker-memory", "8m"), MoreTasksTest::reduced)
+                splits(lines, 64, Map.of("rondo.worker-memory", "8m"), MapTasksTest::reduced)
                         .size());
     }
 
     @Test
-    void exactFoldsAreRegrouped() {
+    void soDoTheTasksOfFolds() {
         assertEquals(3, tasks(in -> in.map(Words.class).fold(new Sum())));
         assertEquals(3, tasks(in -> in.groupBy(line -> line).count()));
         assertEquals(3, tasks(in -> in.groupBy(line -> line).aggregate(Aggregates.sum(String::length))));
     }
 
     @Test
-    void whatCouldSeeTheBordersKeepsItsTask() {
+    void aTaskThatWritesOrHasStateIsNotCut() {
         assertEquals(1, tasks(in -> in.map(Words.class)), "it writes");
         assertEquals(1, tasks(in -> in.map(SkipsHeader.class).reduce(First.class)));
-        assertEquals(1, tasks(in -> in.map(SkipsHeader.class).stateless().reduce(First.class)));
-        assertEquals(1, tasks(in -> in.map(Words.class).combineWith(First.class).reduce(First.class)));
-        assertEquals(1, tasks(in -> in.map(Words.class).fold(new Average())));
-        assertEquals(1, tasks(in -> in.groupBy(line -> line).aggregate(Aggregates.sum(line -> line.length() / 3.0))));
+    }
+
+    @Test
+    void aTaskTakesSeveralSplitsOfColumnsInALargeJob() {
+        MapTasks rule = new MapTasks(2, true, 160);
+        InputFormat<?, ?> format = Text.lines("in").format();
+        assertEquals(27, rule.splitBytes(160, 160, format, Cut.COLUMNS_TO_SHUFFLE, 8), "six tasks in place of twenty");
+        assertEquals(10, rule.splitBytes(40, 160, format, Cut.COLUMNS_TO_SHUFFLE, 8), "two for each slot at least");
+        assertEquals(8, rule.splitBytes(159, 159, format, Cut.COLUMNS_TO_SHUFFLE, 8));
+        assertEquals(8, rule.splitBytes(160, 160, format, Cut.FITTED, 8));
     }
 
     @Test
@@ -170,7 +169,7 @@ class MoreTasksTest {
         }) {
             out.write(TEXT);
         }
-        List<FileSlice> slices = splits(files, 8, Map.of(), MoreTasksTest::reduced).stream()
+        List<FileSlice> slices = splits(files, 8, Map.of(), MapTasksTest::reduced).stream()
                 .flatMap(split -> split.slices().stream())
                 .toList();
 
