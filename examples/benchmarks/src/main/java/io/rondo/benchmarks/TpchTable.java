@@ -65,13 +65,22 @@ final class TpchTable {
     private QuerySuite engines(String name, String work) throws IOException, InterruptedException {
         Path tables = inputs.parquet(large);
         boolean duckDb = PeerProgram.DUCKDB.takesPart();
-        return suite(name, work + ", with joins in the order of the FROM clause and conditions last.", TpchQuery.NUMBERS, number -> {
-            TpchQuery query = TpchQuery.of(number, large);
-            List<Contender> all = withDuckDb(query, tables, duckDb);
-            all.set(0, systems.rondo("Rondo", "tpch", List.of("--sql-order", Integer.toString(number), tables.toString())));
-            all.add(systems.sparkSql(query.sql(), tables, query.tables()));
-            return List.of(row(query, tables, all));
-        });
+        return suite(
+                name,
+                work + ", with joins in the order of the FROM clause and conditions last.",
+                TpchQuery.NUMBERS,
+                number -> {
+                    TpchQuery query = TpchQuery.of(number, large);
+                    List<Contender> all = withDuckDb(query, tables, duckDb);
+                    all.set(
+                            0,
+                            systems.rondo(
+                                    "Rondo",
+                                    "tpch",
+                                    List.of("--sql-order", Integer.toString(number), tables.toString())));
+                    all.add(systems.sparkSql(query.sql(), tables, query.tables()));
+                    return List.of(row(query, tables, all));
+                });
     }
 
     private QuerySuite decimals(String name, String work) throws IOException, InterruptedException {

@@ -42,8 +42,11 @@ class MeasuredShufflesTest {
             if (args.get(0).equals("days")) {
                 numbers.map(id -> new Sale(id, "d" + id % 7)).write(Csv.rows(args.get(2)), "day", Sale::day);
             } else {
-                numbers.flatMap(id -> LongStream.range(id * copies, (id + 1) * copies)
-                                .boxed().toList(), Long.class)
+                numbers.flatMap(
+                                id -> LongStream.range(id * copies, (id + 1) * copies)
+                                        .boxed()
+                                        .toList(),
+                                Long.class)
                         .groupBy(id -> id)
                         .count()
                         .write(Text.table(args.get(2)));

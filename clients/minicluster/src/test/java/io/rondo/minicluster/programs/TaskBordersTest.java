@@ -239,8 +239,12 @@ class TaskBordersTest {
 
     @Test
     void aDeclarationIsBelieved() {
-        assertFitted(lines ->
-                lines.map(WithSetup.class).stateless().reduce(WithCleanup.class).stateless());
+        assertFitted(
+                32,
+                lines -> lines.map(WithSetup.class)
+                        .stateless()
+                        .reduce(WithCleanup.class)
+                        .stateless());
         assertFixed("declared perTask", lines -> lines.map(Words.class).perTask());
         Observed.assertRefused(
                 "both perTask and stateless",
@@ -414,7 +418,7 @@ class TaskBordersTest {
     void aReducerWithStateIsNotMultipliedToFitMemory() {
         Map<String, String> small = Map.of("rondo.slots", "2", "rondo.worker-memory", "32m");
         assertEquals(
-                List.of(2, 2),
+                List.of(2, 1, 2),
                 plan(30, small, lines -> lines.map(Words.class).reduce(Sum.class))
                         .tasks());
         Planned withState = plan(30, small, lines -> lines.map(Words.class).reduce(WithCleanup.class));
@@ -446,12 +450,12 @@ class TaskBordersTest {
     @Test
     void aReducerThatIsOnlySetUpHasTheTasksOfAStatelessOne() {
         assertEquals(
-                plan(1000, slots(32), lines -> lines.map(Words.class).reduce(Sum.class))
+                plan(1100, slots(32), lines -> lines.map(Words.class).reduce(Sum.class))
                         .tasks()
-                        .get(1),
-                plan(1000, slots(32), lines -> lines.map(Words.class).reduce(SumWithSetup.class))
+                        .getLast(),
+                plan(1100, slots(32), lines -> lines.map(Words.class).reduce(SumWithSetup.class))
                         .tasks()
-                        .get(1));
+                        .getLast());
     }
 
     static final class Ranks implements Mapper<String, Long, String, Long> {

@@ -78,7 +78,6 @@ final class Morsel implements Cursor.Origins {
 
     @Override
     public long progress(int index) {
-        Object[] all = values;
-        return (index < all.length ? all[index] : range) instanceof Morsels.Group group ? group.taken() : 0;
+        return range == null ? 0 : range.taken();
     }
 }

@@ -70,14 +70,11 @@ public final class Morsels {
         default void beginMorsel() {}
     }
 
-    /** The values of a key, as the value of one record. */
-    public interface Group {
+    /** Groups that the thread which runs them decodes. The steps get the range as the value, once for each of its groups. */
+    public interface Range {
         /** How many values the reducer has taken. Another thread may get an old number. */
         int taken();
-    }
 
-    /** Groups that the thread which runs them decodes. The steps get the range as the value, once for each of its groups. */
-    public interface Range extends Group {
         int groups();
 
         long records();
@@ -155,12 +152,11 @@ public final class Morsels {
             untilLook = sizer.nextStride();
             pipeline.run(key, value);
         } else {
-            add(ownKey, ownValue, 1, weights.of(ownKey, ownValue));
+            add(ownKey, ownValue, weights.of(ownKey, ownValue));
         }
     }
 
-    /** Adds a record, or a group of so many records. */
-    public void add(Object key, Object value, long records, long bytes) throws Exception {
+    private void add(Object key, Object value, long bytes) throws Exception {
         if (bytes > maxBytes()) {
             Morsel alone = new Morsel();
             alone.add(key, value, cursor);
@@ -169,7 +165,7 @@ public final class Morsels {
         }
         Morsel morsel = filling;
         morsel.add(key, value, cursor);
-        morsel.records += records;
+        morsel.records++;
         morsel.bytes += bytes;
         if (morsel.size == MAX_ROWS || morsel.records >= sizer.records() || morsel.bytes >= MAX_MORSEL_BYTES) {
             endMorsel();

@@ -4,18 +4,16 @@ import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.api.Reducer;
 import io.rondo.api.TaskContext;
-import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.shuffle.Groups;
-import io.rondo.engine.executed.shuffle.DetachedGroup;
 import io.rondo.engine.executed.shuffle.KeyRange;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 
 /** Gives a reducer the groups of a morsel. For one thread. */
-record GroupMapper(Reducer<Object, Object, Object, Object> reducer, Codec<Object> values, KeyRange.Reader ranges)
+record GroupMapper(Reducer<Object, Object, Object, Object> reducer, KeyRange.Reader ranges)
         implements Mapper<Object, Object, Object, Object> {
-    /** @param format has the thread's own codecs, if it is to decode anything */
+    /** @param format has the thread's own codecs */
     GroupMapper(Reducer<Object, Object, Object, Object> reducer, ShuffleFormat format) {
-        this(reducer, format.values(), new KeyRange.Reader(format));
+        this(reducer, new KeyRange.Reader(format));
     }
 
     @Override
@@ -24,13 +22,9 @@ record GroupMapper(Reducer<Object, Object, Object, Object> reducer, Codec<Object
     }
 
     @Override
-    public void map(Object key, Object group, Emitter<Object, Object> out) throws Exception {
-        if (group instanceof KeyRange range) {
-            Groups<Object, Object> next = ranges.next(range);
-            reducer.reduce(next.key(), next.values(), out);
-        } else {
-            reducer.reduce(key, ((DetachedGroup) group).decodedBy(values), out);
-        }
+    public void map(Object key, Object range, Emitter<Object, Object> out) throws Exception {
+        Groups<Object, Object> next = ranges.next((KeyRange) range);
+        reducer.reduce(next.key(), next.values(), out);
     }
 
     @Override

@@ -190,7 +190,7 @@ final class ParallelPipeline implements Morsels.Pipeline {
                                         .orElseThrow()
                                         .get()
                                 : source.reducer(),
-                        plan.decodes() ? received.copy() : received);
+                        received.copy());
             } else if (operator.operator() instanceof MapperOperator mapping) {
                 return hasOwnInstance(operator)
                         ? ((Action.Each) action).mapper().get()

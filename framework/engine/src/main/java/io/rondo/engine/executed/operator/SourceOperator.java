@@ -4,7 +4,6 @@ import io.rondo.api.Emitter;
 import io.rondo.api.Reducer;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.morsel.Morsels;
-import io.rondo.engine.executed.shuffle.DetachedGroup;
 import io.rondo.engine.executed.shuffle.KeyRange;
 import io.rondo.engine.executed.shuffle.Received;
 import io.rondo.engine.executed.shuffle.ReduceInput;
@@ -67,16 +66,9 @@ public final class SourceOperator extends ObjectOperator {
             return false;
         }
         Morsels morsels = parallel.morsels();
-        if (parallel.plan().takesRanges()) {
-            KeyRange range = ((ReduceInput<?, ?>) partition).detachRange(morsels.wantedRecords(), morsels.maxBytes());
-            rows += range.groups();
-            morsels.add(range);
-        } else {
-            rows++;
-            DetachedGroup group = ((ReduceInput<?, ?>) partition)
-                    .detach(morsels.maxBytes(), parallel.plan().decodes());
-            morsels.add(partition.key(), group, 1L + group.size(), group.bytes());
-        }
+        KeyRange range = ((ReduceInput<?, ?>) partition).detachRange(morsels.wantedRecords(), morsels.maxBytes());
+        rows += range.groups();
+        morsels.add(range);
         return true;
     }
 

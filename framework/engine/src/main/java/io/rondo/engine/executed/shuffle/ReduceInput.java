@@ -5,17 +5,11 @@ import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.ImmutableTypes;
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.ShuffleShape;
-import io.rondo.engine.executed.morsel.ObjectWeights;
 import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.plan.bytes.ByteInput;
-import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.Iterator;
-import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
@@ -25,17 +19,11 @@ import java.util.NoSuchElementException;
  * determines the group.
  */
 public final class ReduceInput<K, V> implements Groups<K, V>, Received {
-    /** What a detached group takes besides its values. */
-    private static final int GROUP_BYTES = 128;
-
     private final RowCursor<K, V> rows;
     private final Codec<V> codec;
     private final ValueList list = new ValueList();
     private final ByteInput in = new ByteInput();
     private final ByteView view = new ByteView();
-    private final ByteOutput encoded = new ByteOutput(64);
-    private final ObjectWeights keyWeights = new ObjectWeights();
-    private final ObjectWeights valueWeights = new ObjectWeights();
     private K key;
 
     /** Whether the cursor still stands at the group's first row. */
@@ -127,39 +115,6 @@ public final class ReduceInput<K, V> implements Groups<K, V>, Received {
         }
         list.next();
         return view.set(list.bytes(), list.start, list.length);
-    }
-
-    /**
-     * Takes the group's values out of the partition, until they exceed a number of bytes.
-     *
-     * @param mayStayEncoded whether another thread may decode them
-     */
-    @SuppressWarnings("unchecked") // the codec is only given what it has written
-    public DetachedGroup detach(long maxBytes, boolean mayStayEncoded) throws IOException {
-        List<Object> objects = mayStayEncoded && rows.hasEncodedValues() ? null : new ArrayList<>();
-        long ofKey = GROUP_BYTES + keyWeights.of(key, null);
-        long bytes = ofKey;
-        int size = 0;
-        encoded.position = 0;
-        for (; bytes <= maxBytes && isInGroup(); atFirst = false, size++) {
-            if (objects == null) {
-                ByteView value = takeEncoded();
-                encoded.writeLength(value.length);
-                encoded.write(value.bytes, value.offset, value.length);
-                bytes = ofKey + encoded.position;
-            } else {
-                objects.add(rows.hasEncodedValues() ? codec.decode(takeEncoded().copy()) : rows.take());
-                bytes += valueWeights.of(null, objects.get(size));
-            }
-        }
-        taken += size;
-        return new DetachedGroup(
-                objects == null ? Arrays.copyOf(encoded.bytes, encoded.position) : null,
-                (Codec<Object>) codec,
-                objects,
-                size,
-                bytes,
-                bytes > maxBytes ? new Values() : Collections.emptyIterator());
     }
 
     /** Takes the group and the next ones out of the partition, with about so many records. */

@@ -136,6 +136,9 @@ final class Pipelines {
     }
 
     private Optional<String> obstacleToWaiting(PlanNode first) {
+        if (first.operator() == OperatorKind.REDUCE && !anyThreadDecodes(first)) {
+            return Optional.of("your code partitions or decodes its groups");
+        }
         BitSet behind = reachedFrom(first.id());
         BitSet ahead = tasksOf(first);
         ahead.andNot(behind);
@@ -187,18 +190,15 @@ final class Pipelines {
         line.forEach(node -> inLines.set(node.id()));
         Step step = graph.step(first);
         boolean reduces = first.operator() == OperatorKind.REDUCE;
-        boolean decodes = reduces
-                && formatOf(first).copies().isPresent()
-                && PlainData.is(beforeShuffle(step).types().values());
         return new Pipeline(
                 line.stream().map(PlanNode::id).toList(),
                 !reduces
                         && graph.plan().input(step, 0).types().mayChange()
                         && !producersOf(first).allMatch(this::leavesFreshObjects),
-                decodes,
+                reduces,
                 resultsOf(line),
                 line.stream().map(graph::step).anyMatch(this::needsDefinition),
-                decodes && anyThreadDecodesKeys(first));
+                reduces);
     }
 
     private Step beforeShuffle(Step step) {
@@ -207,10 +207,12 @@ final class Pipelines {
     }
 
     /** The task's thread checks each key against a partitioner, and a copy of a format lacks its received keys. */
-    private boolean anyThreadDecodesKeys(PlanNode reduce) {
+    private boolean anyThreadDecodes(PlanNode reduce) {
         ShuffleFormat format = formatOf(reduce);
         Step step = graph.step(reduce);
-        return !format.callsFunctions()
+        return format.copies().isPresent()
+                && PlainData.is(beforeShuffle(step).types().values())
+                && !format.callsFunctions()
                 && format.receivedKeys().isEmpty()
                 && PlainData.is(beforeShuffle(step).types().keys())
                 && (!(graph.plan().input(step, 0).form() instanceof Form.SortKey order)

@@ -9,7 +9,7 @@ import java.util.List;
  * @param inputMayChange whether the operator before them may use a record's objects again
  * @param decodes whether each thread decodes the values of its groups
  * @param redefines whether each thread defines the program again, to get its own instances
- * @param takesRanges whether it decodes their keys too
+ * @param takesRanges whether it decodes their keys too, as it always does then
  */
 public record Pipeline(
         List<Integer> nodes,

@@ -57,9 +57,8 @@ class SizeEstimatesTest {
 
     @Test
     void aShuffleIsMeasuredIfItsTasksMayBeTooManyOrTooFew() {
-        Function<Dataset<Long, String>, Dataset<?, ?>> words = lines -> lines.flatMap(line -> line.split(" "))
-                .groupBy(word -> word)
-                .count();
+        Function<Dataset<Long, String>, Dataset<?, ?>> words = lines ->
+                lines.flatMap(line -> line.split(" ")).groupBy(word -> word).count();
         assertEquals(List.of(1, 1, 4), tasks(100, new ReducerCount(0, 16), COUNTS));
         assertEquals(List.of(1, 1), tasks(10, new ReducerCount(0, 16), COUNTS));
         assertEquals(List.of(1, 1, 10), tasks(10, new ReducerCount(0, 16), words));
