@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,18 @@ class MeasuredShufflesTest {
             int copies = args.get(0).equals("grows") ? 500 : 1;
             if (args.get(0).equals("days")) {
                 numbers.map(id -> new Sale(id, "d" + id % 7)).write(Csv.rows(args.get(2)), "day", Sale::day);
+            } else if (args.get(0).startsWith("null")) {
+                var keys = numbers.flatMap(
+                                id -> LongStream.range(id * 50, (id + 1) * 50)
+                                        .boxed()
+                                        .toList(),
+                                Long.class)
+                        .map(id -> new Sale(id, id % 7 == 0 ? null : "d" + id));
+                (args.get(0).equals("null fold")
+                                ? keys.groupBy(Sale::day).count()
+                                : keys.groupBy(Sale::day).mapGroups(Shapes::size))
+                        .mapWithKey((day, count) -> new Sale(count, day))
+                        .write(Csv.rows(args.get(2)));
             } else {
                 numbers.flatMap(
                                 id -> LongStream.range(id * copies, (id + 1) * copies)
@@ -51,6 +64,10 @@ class MeasuredShufflesTest {
                         .count()
                         .write(Text.table(args.get(2)));
             }
+        }
+
+        private static Long size(Iterable<Sale> group) {
+            return StreamSupport.stream(group.spliterator(), false).count();
         }
     }
 
@@ -94,6 +111,19 @@ class MeasuredShufflesTest {
         assertEquals(
                 500L * LINES,
                 lines().stream().filter(line -> line.endsWith("\t1")).distinct().count());
+    }
+
+    /** Only joins may spread null keys. A sender shows the difference once it has sent null twice. */
+    @Test
+    void nullStaysOneGroup(MiniCluster cluster) throws Exception {
+        for (String kind : List.of("null fold", "null groups")) {
+            cluster.run(job(kind).setting("rondo.fold-buffer", "64k").overwriting());
+
+            assertEquals(
+                    List.of((50 * LINES + 6) / 7 + ","),
+                    lines().stream().filter(line -> line.endsWith(",")).toList(),
+                    kind);
+        }
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.rondo.engine.executed.io;
 
+import io.rondo.engine.recorded.graph.ColumnDirectories;
+import io.rondo.engine.recorded.graph.OutputPlan;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -8,7 +10,7 @@ import java.util.List;
  * Hive and Spark read the values of {@code country=…} as they were. Different names stay different, but for null and
  * the empty one.
  */
-final class DirectoryNames {
+public final class DirectoryNames {
     private static final String ESCAPED = "\"#%'*:?\\{}[]^";
     private static final int MAX_NAME_BYTES = 255;
     private static final int MAX_PATH_BYTES = 1024;
@@ -16,6 +18,11 @@ final class DirectoryNames {
     private static final int SHOWN = 60;
 
     private DirectoryNames() {}
+
+    /** The path within an output for a name that it has given a record. */
+    public static String pathIn(OutputPlan<?, ?> output, String name) {
+        return output.directory().orElseThrow() instanceof ColumnDirectories ? checked(name) : path(name);
+    }
 
     /** The name by which records are grouped. */
     static String orDefault(String name) {

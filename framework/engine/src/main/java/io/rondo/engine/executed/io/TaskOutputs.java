@@ -22,7 +22,6 @@ import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
-import io.rondo.engine.recorded.graph.ColumnDirectories;
 import io.rondo.engine.recorded.graph.OutputPlan;
 import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.plan.compress.CompressedOutput;
@@ -197,7 +196,8 @@ public final class TaskOutputs implements Closeable {
                         == Shuffle.Content.BY_DIRECTORY) {
             return new OpenOutput(files::writeSorted, Optional.empty(), files);
         }
-        DirectoryBuffer buffer = held(new DirectoryBuffer(plan.types(), host.scratch(), files::pathOf));
+        DirectoryBuffer buffer =
+                held(new DirectoryBuffer(plan.types(), host.scratch(), name -> DirectoryNames.pathIn(plan, name)));
         Emitter<Object, Object> emitter = (key, value) -> {
             try {
                 buffer.add(plan.directoryOf(value), key, value);
@@ -230,12 +230,6 @@ public final class TaskOutputs implements Closeable {
             this.named = plan.namedPartitions();
         }
 
-        String pathOf(String directory) {
-            return plan.directory().orElseThrow() instanceof ColumnDirectories
-                    ? DirectoryNames.checked(directory)
-                    : DirectoryNames.path(directory);
-        }
-
         void begin(String path) throws IOException {
             end();
             present = part(output, plan, path, named);
@@ -248,13 +242,13 @@ public final class TaskOutputs implements Closeable {
             }
         }
 
-        /** Takes the records of a shuffle that is sorted by directory. */
+        /** Takes the records of a shuffle that is sorted by their directories' paths. */
         void writeSorted(Object directory, Object pair) {
             try {
                 if (!directory.equals(name)) {
                     name = (String) directory;
                     DirectoryBuffer.requireRoom(count++);
-                    begin(pathOf(name));
+                    begin(name);
                 }
                 write(present.writer, ((Pair) pair).key(), ((Pair) pair).value());
             } catch (IOException e) {

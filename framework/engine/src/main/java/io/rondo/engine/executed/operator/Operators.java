@@ -4,13 +4,19 @@ import io.rondo.api.Emitter;
 import io.rondo.api.Function1;
 import io.rondo.api.Function2;
 import io.rondo.engine.data.codec.Pair;
+import io.rondo.engine.executed.io.DirectoryNames;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.OutputPlan;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Makes the operator that a node of the physical plan names. */
 public final class Operators {
+    private static final int REMEMBERED_PATHS = 10_000;
+
     private Operators() {}
 
     static Operator create(OperatorContext context) throws Exception {
@@ -105,7 +111,14 @@ public final class Operators {
         OutputPlan<?, ?> output =
                 context.plan().outputs().get(context.action(Action.Write.class).output());
         Emitter<Object, Object> out = context.objects();
-        return forwarding((key, value) -> out.emit(output.directoryOf(value), new Pair(key, value)));
+        Map<String, String> paths = new HashMap<>();
+        Function<String, String> pathOf = name -> DirectoryNames.pathIn(output, name);
+        return forwarding((key, value) -> {
+            if (paths.size() == REMEMBERED_PATHS) {
+                paths.clear();
+            }
+            out.emit(paths.computeIfAbsent(output.directoryOf(value), pathOf), new Pair(key, value));
+        });
     }
 
     private static Operator hold(OperatorContext context) {

@@ -135,17 +135,18 @@ final class GraphDraft {
     /** The same for records that no other side filters. Joins that need the same columns of them share one shuffle. */
     Shuffle sendInChunksOnce(Step step, int input, PlacedNode records, int partitions, Shape values) {
         return shared.computeIfAbsent(
-                List.of(
-                        records.node(),
-                        partitions,
-                        values.components(),
-                        step.action() instanceof Action.Join && sizes.measured().containsKey(step.id())),
+                List.of(records.node(), partitions, values.components(), spreadsNulls(step)),
                 first -> sendInChunks(step, input, records, partitions));
+    }
+
+    /** In any step but a join, null is a group like any other. */
+    private boolean spreadsNulls(Step step) {
+        return step.action() instanceof Action.Join && sizes.measured().containsKey(step.id());
     }
 
     private Shuffle next(Step step, int input, Shuffle.Content content, int partitions) {
         Shuffle shuffle = Shuffle.of(senders.size(), step.id(), input, content, partitions, sizes.buffers())
-                .spreadingNulls(sizes.measured().containsKey(step.id())
+                .spreadingNulls(spreadsNulls(step)
                         && (content == Shuffle.Content.RECORDS || content == Shuffle.Content.CHUNKS));
         return switch (content) {
             case RECORDS ->
