@@ -1,11 +1,9 @@
 package io.rondo.engine.executed.shuffle;
 
-import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.ImmutableTypes;
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.ShuffleShape;
-import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.plan.bytes.ByteInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +21,6 @@ public final class ReduceInput<K, V> implements Groups<K, V>, Received {
     private final Codec<V> codec;
     private final ValueList list = new ValueList();
     private final ByteInput in = new ByteInput();
-    private final ByteView view = new ByteView();
     private K key;
 
     /** Whether the cursor still stands at the group's first row. */
@@ -104,17 +101,6 @@ public final class ReduceInput<K, V> implements Groups<K, V>, Received {
             list.left = 0;
         }
         return value;
-    }
-
-    /** Moves past a record, and points {@link #view} at its value. */
-    private ByteView takeEncoded() {
-        if (list.left == 0 && !rows.takeList(list)) {
-            rows.view(FlatRows.VALUES, view);
-            rows.advance();
-            return view;
-        }
-        list.next();
-        return view.set(list.bytes(), list.start, list.length);
     }
 
     /** Takes the group and the next ones out of the partition, with about so many records. */

@@ -108,11 +108,6 @@ public final class RowCursor<K, V> {
         return folded;
     }
 
-    /** Whether each row has the encoding of one value that {@link #take} would return. */
-    boolean hasEncodedValues() {
-        return components == null && shape.fold().isEmpty();
-    }
-
     /** If the row has a list, opens that and moves past the row. The list is valid until the next {@link #hasRow}. */
     boolean takeList(ValueList list) {
         if (further == null || further[row] == 0) {

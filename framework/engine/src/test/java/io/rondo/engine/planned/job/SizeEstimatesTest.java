@@ -16,8 +16,9 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class SizeEstimatesTest {
-    private static final Function<Dataset<Long, String>, Dataset<?, ?>> COUNTS =
-            lines -> lines.groupBy(line -> line).count();
+    private static Dataset<?, ?> counts(Dataset<Long, String> lines) {
+        return lines.groupBy(line -> line).count();
+    }
 
     /** The tasks of each stage, for an input of one split. */
     private static List<Integer> tasks(
@@ -59,8 +60,8 @@ class SizeEstimatesTest {
     void aShuffleIsMeasuredIfItsTasksMayBeTooManyOrTooFew() {
         Function<Dataset<Long, String>, Dataset<?, ?>> words = lines ->
                 lines.flatMap(line -> line.split(" ")).groupBy(word -> word).count();
-        assertEquals(List.of(1, 1, 4), tasks(100, new ReducerCount(0, 16), COUNTS));
-        assertEquals(List.of(1, 1), tasks(10, new ReducerCount(0, 16), COUNTS));
+        assertEquals(List.of(1, 1, 4), tasks(100, new ReducerCount(0, 16), SizeEstimatesTest::counts));
+        assertEquals(List.of(1, 1), tasks(10, new ReducerCount(0, 16), SizeEstimatesTest::counts));
         assertEquals(List.of(1, 1, 10), tasks(10, new ReducerCount(0, 16), words));
         assertEquals(List.of(1, 1), tasks(1, new ReducerCount(0, 16), words));
         assertEquals(List.of(1, 3), tasks(100, new ReducerCount(3, 16), words));
