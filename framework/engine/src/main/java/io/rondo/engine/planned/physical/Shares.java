@@ -21,7 +21,7 @@ import java.util.NavigableMap;
  * @param cuts where each task begins, and where the last ends; empty if each has its own partition. Further tasks read nothing.
  */
 public record Shares(int streamed, List<Cut> cuts) {
-    /** Up to this many times the mean weight, a partition is no reason to cut. */
+    /** Up to this many times the mean weight of the others, a partition is no reason to cut. */
     private static final double HEAVY = 1.5;
 
     private static final long LEAST_WEIGHT = 1 << 20;
@@ -64,9 +64,12 @@ public record Shares(int streamed, List<Cut> cuts) {
             int streamed, NavigableMap<Integer, long[]> bySender, long[] others, int tasks, boolean cutsKeys) {
         long[] weights = others.clone();
         bySender.values().forEach(sent -> Arrays.setAll(weights, partition -> weights[partition] + sent[partition]));
-        double mean = (double) Arrays.stream(weights).sum() / tasks;
+        long total = Arrays.stream(weights).sum();
+        double mean = (double) total / tasks;
         if (tasks == weights.length
-                && (!cutsKeys || Arrays.stream(weights).allMatch(weight -> weight <= HEAVY * mean))) {
+                && (!cutsKeys
+                        || Arrays.stream(weights)
+                                .allMatch(weight -> weight * (tasks - 1.0) <= HEAVY * (total - weight)))) {
             return new Shares(streamed, List.of());
         }
         List<Cut> cuts = new ArrayList<>(List.of(new Cut(0, 0)));

@@ -86,6 +86,14 @@ class SharesTest {
     }
 
     @Test
+    void soDoesTheHeavierOfTwo() {
+        long[] sent = {7, 3};
+        Shares shares = Shares.of(0, new TreeMap<>(Map.of(0, sent, 1, sent, 2, sent)), new long[2], 2, true);
+
+        assertEquals(List.of(new Shares.Part(0, 0, 2)), shares.partsOf(0, shuffle(0, 2)));
+    }
+
+    @Test
     void tasksFollowTheWeight() {
         assertEquals(1, Shares.tasksFor(1000, 8, 16));
         assertEquals(3, Shares.tasksFor(3 << 20, 8, 16));
