@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a target that remembers its files skips, refuses and loads. */
 @Tag("full")
@@ -132,6 +134,72 @@ class CopyOfKnownFilesTest {
         Files.setLastModifiedTime(file("a.csv", rows.replace("\n19998\n", "\n99998\n")), time);
         assertRefused("run-id-reused", plain, "--append", "--run-id", "monday");
         assertRows(20_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 20_000})
+    void aFileThatHasGrownIsRefusedUnderAnyName(int count) throws Exception {
+        create(Kind.SQLITE);
+        String rows = IntStream.range(0, count).mapToObj(n -> n + "\n").collect(Collectors.joining("", "id\n", ""));
+        copy(0, file("a.csv", rows), "--append");
+        assertRefused("loaded-before", file("a.csv", rows + "7\n"), "--append");
+        assertRefused("loaded-before", file("b.csv", rows + "7\n".repeat(40_000)), "--append");
+        assertRows(count);
+
+        copy(0, file("corrected.csv", rows.replaceFirst("\\d+\n$", "-5\n7\n")), "--append");
+        assertRows(2 * count + 1);
+        schema.sql("DELETE FROM events WHERE id <> -5");
+        copy(0, directory.resolve("a.csv"), "--append", "--accept", "loaded-before");
+        copy(0, directory.resolve("a.csv"), "--append");
+        assertRows(count + 2);
+    }
+
+    @Test
+    void aFileHasNotGrownFromOneWithoutRows() throws Exception {
+        create(Kind.SQLITE);
+        for (String header : List.of("id\n", "sep=;\r\nid\r\n")) {
+            file("in/none.csv", header);
+            file("in/some.csv", header + "1\n");
+            copy(0, directory.resolve("in"), "--append");
+            copy(0, file("a.csv", header + "2\n"), "--append");
+            copy(0, file("b.csv", header + "10\n"), "--append");
+        }
+        assertRows(6);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SQLITE", "POSTGRES"})
+    void aTableKnowsTheFileFromWhichACopyHasMadeIt(Kind kind) throws Exception {
+        schema = databases.newSchema(kind);
+        Path january = file("january.csv", "id\n1\n2\n");
+        Path february = file("february.csv", "id\n3\n");
+        copy(0, january);
+        assertRefused("loaded-before", january, "--append");
+
+        for (String replacing : List.of("--overwrite", "--overwrite", "--replace-rows")) {
+            copy(0, february, replacing);
+            assertRefused("loaded-before", february, "--append");
+            copy(0, january, "--append");
+            assertRows(3);
+        }
+    }
+
+    @Test
+    void anIcebergTableKnowsItToo() throws Exception {
+        Path january = file("january.csv", "id\n1\n2\n");
+        List<String> copy = List.of(
+                "copy",
+                january.toString(),
+                "iceberg:jdbc:sqlite:" + directory + "/catalog.db",
+                "--warehouse",
+                directory + "/lake",
+                "--to-schema",
+                "shop");
+        Commands.run(0, copy);
+        String printed = Commands.run(
+                        2, Stream.concat(copy.stream(), Stream.of("--append")).toList())
+                .toString();
+        assertTrue(printed.contains("loaded-before"), printed);
     }
 
     @Test

@@ -65,11 +65,17 @@ public record Evidence(
         public static final Position OPEN = new Position(true, false, "");
     }
 
-    /**
-     * @param isCertain false if not all of its contents could be compared
-     * @param skipping the command that skips it, or empty
-     */
-    public record KnownFile(String file, String target, boolean isCertain, String skipping) {}
+    /** How a file compares with one that a target has got. */
+    public enum Likeness {
+        SAME,
+        /** Not all of its contents could be compared. */
+        ALIKE,
+        /** It begins with the other. */
+        GROWN
+    }
+
+    /** @param skipping the command that skips it, or empty */
+    public record KnownFile(String file, String target, Likeness likeness, String skipping) {}
 
     /**
      * @param known some of the files whose contents a target has from this program, and that have not merely moved

@@ -61,22 +61,24 @@ public record LoadDecision(Action action, String reason, boolean doubtful) {
             return RUN;
         }
         Evidence.KnownFile first = files.known().get(0);
-        boolean several = files.known().size() > 1;
-        return new LoadDecision(
-                Action.CONFIRM,
-                first.target()
-                        + (first.isCertain()
-                                ? " has already got the contents of "
-                                : " has got a file that Rondo cannot tell from ")
-                        + files.known().stream()
-                                .limit(Evidence.Files.MAX_NAMED)
-                                .map(Evidence.KnownFile::file)
-                                .collect(Collectors.joining(", "))
-                        + (files.known().size() > Evidence.Files.MAX_NAMED ? " and others" : "")
-                        + ". To skip " + (several ? "such a file, " : "it, ")
-                        + (first.skipping().isEmpty() ? "leave it out of the input" : "run " + first.skipping())
-                        + ". Loading it adds its rows a second time, as suits another delivery with equal contents.",
-                false);
+        String names = files.known().stream()
+                        .filter(file -> file.likeness() == first.likeness())
+                        .limit(Evidence.Files.MAX_NAMED)
+                        .map(Evidence.KnownFile::file)
+                        .collect(Collectors.joining(", "))
+                + (files.known().size() > Evidence.Files.MAX_NAMED ? " and others" : "");
+        String ways = ". To skip " + (files.known().size() > 1 ? "such a file, " : "it, ")
+                + (first.skipping().isEmpty() ? "leave it out of the input" : "run " + first.skipping())
+                + ". Loading it adds its rows a second time, as suits another delivery with equal contents.";
+        String finding = switch (first.likeness()) {
+            case SAME -> " has already got the contents of " + names + ways;
+            case ALIKE -> " has got a file that Rondo cannot tell from " + names + ways;
+            case GROWN ->
+                " has already got the first rows of " + names + ", from a shorter file. Loading it adds them a"
+                        + " second time, so delete them from the target first. For a file that keeps growing,"
+                        + " upsert or overwrite.";
+        };
+        return new LoadDecision(Action.CONFIRM, first.target() + finding, false);
     }
 
     private static LoadDecision byId(Evidence load) {

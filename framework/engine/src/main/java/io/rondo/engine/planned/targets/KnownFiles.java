@@ -17,6 +17,7 @@ import io.rondo.engine.planned.listing.InputFiles.Found;
 import io.rondo.engine.planned.listing.WholeFiles;
 import io.rondo.engine.planned.runs.Evidence;
 import io.rondo.engine.planned.runs.Evidence.Fate;
+import io.rondo.engine.planned.runs.Evidence.Likeness;
 import io.rondo.engine.recorded.graph.JobPlan;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Asks the targets to which a job adds rows which of its files they have got, and has the job leave its files with them. Only the inputs whose
@@ -41,6 +43,13 @@ final class KnownFiles {
     private record Match(String target, boolean hasRows, boolean byThisReader, Delivery earlier) {
         boolean isOf(Optional<FileContents> contents) {
             return contents.equals(Optional.of(earlier.contents()));
+        }
+
+        Likeness likeness(FileContents contents) {
+            if (contents.equals(earlier.contents())) {
+                return Likeness.SAME;
+            }
+            return contents.mayEqual(earlier.contents()) ? Likeness.ALIKE : Likeness.GROWN;
         }
     }
 
@@ -90,14 +99,17 @@ final class KnownFiles {
         return plan.inputs().get(number).files().orElseThrow();
     }
 
-    /** For each of an input's files, the deliveries of equal contents that the target still has. */
-    private List<List<Match>> matches(int output, int input, List<Found> files, boolean exclusive) {
-        List<Optional<FileContents>> contents = digests.of(input(input), files);
-        Set<String> keys = contents.stream()
-                .flatMap(Optional::stream)
-                .map(FileContents::key)
-                .collect(Collectors.toSet());
-        Memo.Recollection recalled = keys.isEmpty() ? Memo.Recollection.NONE : memories.recall(output, keys, exclusive);
+    /**
+     * For each of an input's files, the deliveries of equal contents that the target still has.
+     *
+     * @param whole whether the job reads the input whole. A file then also matches those from which it has grown, of which a
+     *     position would tell
+     */
+    private List<List<Match>> matches(int output, int input, List<Found> files, boolean whole) {
+        digests.of(input(input), files);
+        Set<String> keys =
+                files.stream().flatMap(file -> keysOf(input, file, whole)).collect(Collectors.toSet());
+        Memo.Recollection recalled = keys.isEmpty() ? Memo.Recollection.NONE : memories.recall(output, keys, whole);
         if (recalled.holder().isPresent() && plan.runId().isEmpty()) {
             throw RondoException.user(
                     ErrorCode.OUTPUT_RESERVED, recalled.holder().get());
@@ -113,12 +125,25 @@ final class KnownFiles {
                                 Delivery.of(found.memo())));
             }
         }
-        return contents.stream()
-                .map(file -> file.stream()
-                        .flatMap(own -> byKey.getOrDefault(own.key(), List.of()).stream()
-                                .filter(match -> own.mayEqual(match.earlier.contents())))
+        return files.stream()
+                .map(file -> keysOf(input, file, whole)
+                        .flatMap(key -> byKey.getOrDefault(key, List.of()).stream())
+                        .filter(match ->
+                                digests.of(input(input), file).orElseThrow().mayEqual(match.earlier.contents())
+                                        || (whole && hasGrown(input(input), file, match.earlier.contents())))
                         .toList())
                 .toList();
+    }
+
+    private Stream<String> keysOf(int input, Found file, boolean withStarts) {
+        return Stream.concat(
+                digests.of(input(input), file).map(FileContents::key).stream(),
+                withStarts ? digests.starts(input(input), file).stream() : Stream.empty());
+    }
+
+    /** Every file begins with a delivery that had only the header, so the earlier part must have a row. */
+    private boolean hasGrown(Input<?, ?> input, Found file, FileContents earlier) {
+        return digests.continues(input, file, earlier) && hasRows(input, file, earlier.length() - 1);
     }
 
     /**
@@ -184,7 +209,11 @@ final class KnownFiles {
                         && (!expected.isEmpty()
                                 || nameIn(originalUri).equals(nameIn(file.file().uri())));
         if (!same && plan.runId().isEmpty() && hasRows(input, file)) {
-            refuse(file, memories.nameOf(outputsOf(inputs).get(0)), !expected.isEmpty(), skipping);
+            refuse(
+                    file,
+                    memories.nameOf(outputsOf(inputs).get(0)),
+                    expected.isEmpty() ? Likeness.ALIKE : Likeness.SAME,
+                    skipping);
         }
         return same;
     }
@@ -217,25 +246,35 @@ final class KnownFiles {
                 .filter(Match::byThisReader)
                 .findFirst()
                 .ifPresentOrElse(
-                        match -> refuse(file, match.target, match.isOf(digests.of(input(input), file)), skipping),
+                        match -> refuse(
+                                file,
+                                match.target,
+                                match.likeness(digests.of(input(input), file).orElseThrow()),
+                                skipping),
                         () -> Warnings.notice(
                                 withRows.get(0).target + " has rows of the same input from another program,"
                                         + " or from other parameters. This run adds its own."));
     }
 
-    private void refuse(Found file, String target, boolean isCertain, String skipping) {
+    private void refuse(Found file, String target, Likeness likeness, String skipping) {
         String name = LocalStorage.readable(file.file().uri());
         known.putIfAbsent(
                 name,
                 new Evidence.KnownFile(
-                        name, target, isCertain, skipping.isEmpty() ? "" : skipping + " " + ShellWords.path(name)));
+                        name, target, likeness, skipping.isEmpty() ? "" : skipping + " " + ShellWords.path(name)));
     }
 
-    /** A file that cannot be read as rows is taken to have some. */
     private boolean hasRows(Input<?, ?> input, Found found) {
+        return hasRows(input, found, found.file().length());
+    }
+
+    /** Whether a row begins in a file's first bytes. One that cannot be read as rows is taken to have some. */
+    private boolean hasRows(Input<?, ?> input, Found found, long bytes) {
         FileSlice whole = found.file()
                 .whole(WholeFiles.namedCompression(input, job.request().settings()));
-        try (RecordReader<?, ?> rows = input.format().open(found.storage().open(whole), whole)) {
+        FileSlice first = new FileSlice(
+                whole.uri(), whole.identity(), 0, bytes, whole.fileLength(), whole.hosts(), whole.compression());
+        try (RecordReader<?, ?> rows = input.format().open(found.storage().open(first), first)) {
             return rows.next();
         } catch (Exception unreadable) {
             return true;
@@ -263,6 +302,10 @@ final class KnownFiles {
         boolean hasRows = false; // a load without rows may as well run again
         List<Runnable> notes = new ArrayList<>();
         for (int output : inputsOf.keySet()) {
+            if (isReplaced(output)) {
+                repeats = false;
+                continue;
+            }
             for (int input :
                     inputsOf.get(output).stream().filter(files::containsKey).toArray()) {
                 List<Found> listed = files.get(input);
@@ -286,6 +329,10 @@ final class KnownFiles {
         return found();
     }
 
+    private boolean isReplaced(int output) {
+        return Routes.replacesTable(plan.outputs().get(output));
+    }
+
     /** What the questions so far have found, for a run that is no retry. */
     Evidence.Files found() {
         return new Evidence.Files(List.copyOf(known.values()), false);
@@ -294,19 +341,25 @@ final class KnownFiles {
     /**
      * Has the job leave the files that it reads with its targets.
      *
-     * @param exclusive whether nothing else keeps a second load of these files out
+     * @param unnamed whether the load has neither id nor position, so that nothing else keeps a second load of these files out
      */
-    void leave(Map<Integer, List<Found>> files, boolean exclusive) {
+    void leave(Map<Integer, List<Found>> files, boolean unnamed) {
         inputsOf.forEach((output, inputs) -> inputs.stream()
                 .filter(files::containsKey)
                 .forEach(input -> {
+                    boolean exclusive = unnamed && !isReplaced(output);
                     List<Found> listed = files.get(input);
                     List<Optional<FileContents>> contents = digests.of(input(input), listed);
                     for (int i = 0; i < listed.size(); i++) {
                         if (contents.get(i).isPresent()) {
                             Delivery delivery = new Delivery(
                                     contents.get(i).get(), listed.get(i).file().modifiedMillis(), work);
-                            memories.leave(output, delivery.memo(reader()), exclusive);
+                            Memo memo = delivery.memo(reader());
+                            memories.leave(output, memo, exclusive);
+                            digests.keyForGrowth(input(input), listed.get(i))
+                                    .filter(key -> unnamed)
+                                    .ifPresent(key ->
+                                            memories.leave(output, new Memo(key, memo.reader(), memo.detail()), false));
                         }
                     }
                     if (exclusive && contents.contains(Optional.<FileContents>empty())) {

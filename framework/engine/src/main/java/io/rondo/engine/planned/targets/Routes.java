@@ -137,8 +137,12 @@ final class Routes {
         return ends.stream().filter(end -> end.origins.all.get(input));
     }
 
-    /** The inputs whose rows the job adds to each of its outputs, by the outputs' places in the plan. */
-    Map<Integer, BitSet> added() {
+    /**
+     * The inputs whose rows the job adds to each of its outputs, by the outputs' places in the plan.
+     *
+     * @param toNewTables whether the tables count too that it creates, or empties first
+     */
+    Map<Integer, BitSet> added(boolean toNewTables) {
         BitSet ofAll = new BitSet();
         ends.stream()
                 .filter(end -> end.output.filter(OutputPlan::main).isPresent())
@@ -146,11 +150,18 @@ final class Routes {
         Map<Integer, BitSet> added = new TreeMap<>();
         for (int number = 0; number < plan.outputs().size(); number++) {
             OutputPlan<?, ?> output = plan.outputs().get(number);
-            if (ends.stream().anyMatch(end -> end.writes(output) && appends(end))) {
+            if (ends.stream().anyMatch(end -> end.writes(output) && appends(end))
+                    || (toNewTables && replacesTable(output))) {
                 added.put(number, output.main() ? mainInputsOf(output) : (BitSet) ofAll.clone());
             }
         }
         return added;
+    }
+
+    static boolean replacesTable(OutputPlan<?, ?> output) {
+        return TrackedSink.of(output.destination())
+                .filter(table -> !table.keepsRows())
+                .isPresent();
     }
 
     private boolean appends(End end) {

@@ -98,7 +98,9 @@ public final class Targets {
                     input,
                     positions.isEmpty() ? plan.inputs().get(input).files().isPresent() : positions.containsKey(input));
         }
-        Map<Integer, BitSet> added = new Routes(plan, Set.of(), job.request().mode()).added();
+        // Only a copy is the same reader whether it makes a table or appends to it.
+        Map<Integer, BitSet> added = new Routes(plan, Set.of(), job.request().mode())
+                .added(positions.isEmpty() && settings.containsKey(JobPlan.LOAD_PARAMETERS));
         added.values().forEach(ofOutput -> ofOutput.and(inputs));
         added.entrySet()
                 .removeIf(output -> output.getValue().isEmpty() || !Memories.isPossible(plan, output.getKey(), paths));

@@ -100,7 +100,8 @@ class LoadDecisionTest {
     @Test
     void filesDecideForALoadWithoutAnId() {
         Evidence.Files retry = new Evidence.Files(List.of(), true);
-        Evidence.Files known = new Evidence.Files(List.of(new Evidence.KnownFile("a.csv", "orders", true, "")), false);
+        Evidence.Files known = new Evidence.Files(
+                List.of(new Evidence.KnownFile("a.csv", "orders", Evidence.Likeness.SAME, "")), false);
         assertEquals("DONE", outcome(LoadDecision.of(Evidence.of("", false).withFiles(retry))));
         assertEquals(
                 "loaded-before", outcome(LoadDecision.of(Evidence.of("", false).withFiles(known))));
