@@ -25,7 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Fits times to a column. They are converted to UTC and cut to microseconds, as in files. Any other change is a
+ * Fits times to a column. They are converted to UTC and cut to microseconds. Any other change is a
  * {@link BadValue}.
  */
 public final class ExactTimes {
