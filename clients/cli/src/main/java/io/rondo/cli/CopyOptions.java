@@ -160,7 +160,7 @@ final class CopyOptions {
         Optional.ofNullable(line.getOptionValue("from-format")).ifPresent(ShowCommand::format);
         require(
                 !line.hasOption("append") || !(line.hasOption("overwrite") || line.hasOption("incremental")),
-                "--append goes with neither --overwrite nor --incremental.");
+                "--append goes with neither --overwrite nor --incremental, which appends new files by itself.");
         require(
                 !line.hasOption("overwrite") || !line.hasOption("incremental") || from.startsWith(Location.JDBC),
                 "--overwrite goes with --incremental only in a mirror of a database.");

@@ -137,32 +137,75 @@ class CopyOfKnownFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 3, 20_000})
-    void aFileThatHasGrownIsRefusedUnderAnyName(int count) throws Exception {
+    @ValueSource(ints = {2, 20_000})
+    void aFileThatHasGrownOrIsCorrectedIsRefused(int count) throws Exception {
         create(Kind.SQLITE);
-        String rows = IntStream.range(0, count).mapToObj(n -> n + "\n").collect(Collectors.joining("", "id\n", ""));
-        copy(0, file("a.csv", rows), "--append");
-        assertRefused("loaded-before", file("a.csv", rows + "7\n"), "--append");
-        assertRefused("loaded-before", file("b.csv", rows + "7\n".repeat(40_000)), "--append");
+        String rows = IntStream.range(1, count).mapToObj(n -> n + "\n").collect(Collectors.joining("", "id\n", ""));
+        copy(0, file("a.csv", rows + "0\n"), "--append");
+        for (String revised : List.of(rows + "0\n7\n", rows, rows + "9\n")) {
+            assertRefused("loaded-before", file("a.csv", revised), "--append");
+        }
         assertRows(count);
 
-        copy(0, file("corrected.csv", rows.replaceFirst("\\d+\n$", "-5\n7\n")), "--append");
-        assertRows(2 * count + 1);
-        schema.sql("DELETE FROM events WHERE id <> -5");
+        schema.sql("DELETE FROM events WHERE id = 0");
         copy(0, directory.resolve("a.csv"), "--append", "--accept", "loaded-before");
         copy(0, directory.resolve("a.csv"), "--append");
-        assertRows(count + 2);
+        assertRows(2 * count - 1);
+
+        copy(0, file("a.csv", "id\n7\n"), "--append");
+        copy(0, file("b.csv", "id\n7\n8\n"), "--append");
+        assertRows(2 * count + 2);
     }
 
     @Test
-    void aFileHasNotGrownFromOneWithoutRows() throws Exception {
+    void aFileOfOneLineThatHasGrownIsRefused() throws Exception {
+        create(Kind.SQLITE);
+        copy(0, file("a.jsonl", "{\"id\":1}"), "--append");
+        assertRefused("loaded-before", file("a.jsonl", "{\"id\":1}\r\n{\"id\":2}\r\n"), "--append");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--append", "--incremental"})
+    void aFirstDeliveryWithoutRowsFixesNoTypes(String option) throws Exception {
+        schema = databases.newSchema(Kind.SQLITE);
+        String[] options =
+                option.equals("--append") ? new String[] {option} : new String[] {option, directory + "/position"};
+        Path in = file("in/1.csv", "id,amount\n").getParent();
+        assertTrue(copy(0, in, options).has("nothingNew"));
+        file("in/2.csv", "id,amount\n1,9.5\n2,10.5\n");
+        copy(0, in, options);
+        assertEquals(List.of("10.5"), schema.sql("SELECT max(amount) FROM events"));
+    }
+
+    @Test
+    void aFirstDeliveryOfNullsIsLoaded() throws Exception {
+        schema = databases.newSchema(Kind.SQLITE);
+        copy(0, file("a.jsonl", "{\"id\": null}\n"), "--append");
+        assertRows(1);
+    }
+
+    @Test
+    void aPositionSaysWhetherAFileThatIsWrittenAgainHasOtherContents() throws Exception {
+        create(Kind.SQLITE);
+        Path in = file("in/a.csv", "id\n1\n").getParent();
+        copy(0, in, "--incremental", directory + "/position");
+        for (String id : List.of("1", "2")) {
+            file("in/a.csv", "id\n" + id + "\n");
+            String printed =
+                    copy(2, in, "--incremental", directory + "/position").toString();
+            assertTrue(printed.contains(id.equals("1") ? "(same contents" : "(same length, other contents"), printed);
+        }
+    }
+
+    @Test
+    void aCommonHeaderMakesNoRevision() throws Exception {
         create(Kind.SQLITE);
         for (String header : List.of("id\n", "sep=;\r\nid\r\n")) {
             file("in/none.csv", header);
             file("in/some.csv", header + "1\n");
             copy(0, directory.resolve("in"), "--append");
-            copy(0, file("a.csv", header + "2\n"), "--append");
-            copy(0, file("b.csv", header + "10\n"), "--append");
+            copy(0, file("in/none.csv", header + "2\n"), "--append");
+            copy(0, file("in/some.csv", header + "10\n"), "--append");
         }
         assertRows(6);
     }
@@ -182,6 +225,15 @@ class CopyOfKnownFilesTest {
             copy(0, january, "--append");
             assertRows(3);
         }
+    }
+
+    @Test
+    void aJsonDocumentsFirstLinesMakeNoRevision() throws Exception {
+        create(Kind.SQLITE);
+        for (int id = 1; id <= 2; id++) {
+            copy(0, file("a.json", "[\n  {\n    \"id\": " + id + "\n  }\n]\n"), "--append");
+        }
+        assertRows(2);
     }
 
     @Test

@@ -65,7 +65,8 @@ public final class Survey {
     /**
      * What a copy is to do.
      *
-     * @param isIdle whether an inbox is empty. Its job is planned all the same, to finish dead runs, but has no true columns.
+     * @param isIdle whether an inbox is empty, or has no row that could give a new target its types. Its job is planned all the
+     *     same, to finish dead runs, but has no true columns.
      * @param position empty unless the copy is a mirror
      * @param assumptions notices on how values are read. They may concern a copy that is right, so a quiet one omits them.
      * @param zone that of the times without one
@@ -115,8 +116,8 @@ public final class Survey {
                 "Cannot read " + given.source().map(Object::toString).orElse(given.from());
         SourceTables source = survey.source;
         List<Note> notes = new ArrayList<>();
-        boolean isIdle = orRefuse("input-unreadable", unreadable, () -> source.isEmptyInbox(settings));
-        List<Table> tables = isIdle
+        boolean isEmpty = orRefuse("input-unreadable", unreadable, () -> source.isEmptyInbox(settings));
+        List<Table> tables = isEmpty
                 ? List.of(FileTable.placeholder(given.from()))
                 : orRefuse("input-unreadable", unreadable, () -> source.find(settings, notes::add));
         List<Transfer> transfers = orRefuse(
@@ -124,10 +125,21 @@ public final class Survey {
                 (given.has("compare") ? "Cannot read " : "Cannot write ")
                         + survey.target.map(Object::toString).orElse(given.to()),
                 () -> survey.transfers(tables));
+        boolean isIdle = isEmpty || transfers.stream().anyMatch(survey::lacksTypes);
         notes.forEach(note -> source.tell(note, survey::isTyped));
         orRefuse("input-unreadable", unreadable, () -> survey.noticesOfSource(transfers))
                 .forEach(Warnings::notice);
         return new Result(transfers, isIdle, survey.mirror.map(Mirror::position), survey.assumptions, survey.zone);
+    }
+
+    /** Whether a header alone would make columns of text, to which later runs append their numbers. */
+    private boolean lacksTypes(Transfer transfer) {
+        return transfer.action().appends()
+                && !given.has("compare")
+                && typed.isEmpty()
+                && !present.contains(transfer.target())
+                && (target.isPresent() || !FileTarget.of(given).isFlat())
+                && source.files().filter(found -> found.examples().isEmpty()).isPresent();
     }
 
     private boolean isTyped(String path) {

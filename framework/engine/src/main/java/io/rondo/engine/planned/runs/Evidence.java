@@ -70,8 +70,8 @@ public record Evidence(
         SAME,
         /** Not all of its contents could be compared. */
         ALIKE,
-        /** It begins with the other. */
-        GROWN
+        /** It has the other's path and first row, and so has grown or been corrected. */
+        REVISED
     }
 
     /** @param skipping the command that skips it, or empty */

@@ -68,15 +68,17 @@ public record LoadDecision(Action action, String reason, boolean doubtful) {
                         .collect(Collectors.joining(", "))
                 + (files.known().size() > Evidence.Files.MAX_NAMED ? " and others" : "");
         String ways = ". To skip " + (files.known().size() > 1 ? "such a file, " : "it, ")
-                + (first.skipping().isEmpty() ? "leave it out of the input" : "run " + first.skipping())
+                + (first.skipping().isEmpty()
+                        ? "leave it out of the input, or load the directory with --incremental from the start"
+                        : "run " + first.skipping())
                 + ". Loading it adds its rows a second time, as suits another delivery with equal contents.";
         String finding = switch (first.likeness()) {
             case SAME -> " has already got the contents of " + names + ways;
             case ALIKE -> " has got a file that Rondo cannot tell from " + names + ways;
-            case GROWN ->
-                " has already got the first rows of " + names + ", from a shorter file. Loading it adds them a"
-                        + " second time, so delete them from the target first. For a file that keeps growing,"
-                        + " upsert or overwrite.";
+            case REVISED ->
+                " has already got an earlier version of " + names + ", with the same first row. Loading it adds"
+                        + " the rows that both have a second time, so delete that version's rows from the target first. If files are often"
+                        + " corrected or extended, upsert or overwrite.";
         };
         return new LoadDecision(Action.CONFIRM, first.target() + finding, false);
     }

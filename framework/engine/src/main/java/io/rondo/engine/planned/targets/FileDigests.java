@@ -41,7 +41,7 @@ final class FileDigests {
 
     private static final int BUFFER_BYTES = 128 << 10;
 
-    /** A header and one row. A header alone would put all of a table's files under one key. */
+    /** A header and one row. */
     private static final int START_LINES = 2;
 
     /** They mostly wait for a server. */
@@ -49,8 +49,15 @@ final class FileDigests {
 
     private final Map<String, String> settings;
 
-    /** @param starts see {@link #starts} */
-    private record Digest(FileContents contents, List<String> starts) {}
+    /**
+     * A text's path and its first lines, which it keeps when it grows or a later row is corrected.
+     *
+     * @param key as in a {@link Memo}
+     * @param length of the lines, in bytes
+     */
+    record Start(String key, int length) {}
+
+    private record Digest(FileContents contents, List<Start> starts) {}
 
     /** By the files' URIs and identities. */
     private final Map<String, Optional<Digest>> known = new ConcurrentHashMap<>();
@@ -86,37 +93,9 @@ final class FileDigests {
         return digest(input, found).map(Digest::contents);
     }
 
-    /**
-     * The keys of a text's first line, and of its first two if it has more. A file keeps these when it grows, while a small one
-     * changes the key of its contents. None for a file that is compressed, or no text.
-     */
-    List<String> starts(Input<?, ?> input, Found found) {
+    /** That of one line, and that of two if the file has them. None for a file that is compressed, or no text. */
+    List<Start> starts(Input<?, ?> input, Found found) {
         return digest(input, found).map(Digest::starts).orElse(List.of());
-    }
-
-    /** The key under which a small text must also be remembered, so that it is found when it has grown. */
-    Optional<String> keyForGrowth(Input<?, ?> input, Found found) {
-        List<String> starts = starts(input, found);
-        return starts.isEmpty() || found.file().length() >= HEAD_BYTES
-                ? Optional.empty()
-                : Optional.of(starts.get(starts.size() - 1));
-    }
-
-    /** Whether a text is longer than an earlier one with the same start, and nothing shows that it does not begin with that. */
-    boolean continues(Input<?, ?> input, Found found, FileContents earlier) {
-        long length = earlier.length();
-        if (starts(input, found).isEmpty()
-                || earlier.form() == Form.PACKED
-                || length >= found.file().length()) {
-            return false;
-        } else if (earlier.form() == Form.KEPT || (length > HEAD_BYTES && keepsChecksums(found.storage()))) {
-            return true;
-        }
-        try (InputFile file = found.storage().open(found.file().whole(Optional.empty()))) {
-            return checksum(found, head(found, file, length), length).equals(earlier.checksum());
-        } catch (IOException | UncheckedIOException | RondoException unreadable) {
-            return false;
-        }
     }
 
     private Optional<Digest> digest(Input<?, ?> input, Found found) {
@@ -137,34 +116,30 @@ final class FileDigests {
         FileSlice whole = found.file().whole(WholeFiles.namedCompression(input, settings));
         long length = found.file().length();
         try (InputFile file = found.storage().open(whole)) {
-            byte[] head = head(found, file, length);
+            byte[] head = new byte[(int) Math.min(HEAD_BYTES, length)];
+            Storage.readFully(found.file(), file, 0, head);
             Optional<byte[]> unpacked = input.format().decompresses() ? unpacked(file, whole, head) : Optional.empty();
             boolean kept = length > HEAD_BYTES && keepsChecksums(found.storage());
-            String checksum = kept ? Memo.keyOf(found.storage().stamp(found.file())) : checksum(found, head, length);
+            String checksum = kept
+                    ? Memo.keyOf(found.storage().stamp(found.file()))
+                    : Long.toHexString(length > HEAD_BYTES ? checksum(found) : ofHead(head));
             Form form = unpacked.isPresent() ? Form.PACKED : kept ? Form.KEPT : Form.READ;
             return new Digest(
                     new FileContents(HexFormat.of().toHexDigits(ofHead(unpacked.orElse(head))), form, length, checksum),
-                    input.format().decompresses() && unpacked.isEmpty() ? startsOf(head) : List.of());
+                    input.format().decompresses() && unpacked.isEmpty() ? startsOf(whole.uri(), head) : List.of());
         }
     }
 
-    private static byte[] head(Found found, InputFile file, long length) throws IOException {
-        byte[] head = new byte[(int) Math.min(HEAD_BYTES, length)];
-        Storage.readFully(found.file(), file, 0, head);
-        return head;
-    }
-
-    private static List<String> startsOf(byte[] head) {
-        List<String> keys = new ArrayList<>();
-        for (int end = 0; keys.size() < START_LINES && end < head.length; end++) {
+    private static List<Start> startsOf(String uri, byte[] head) {
+        List<Start> starts = new ArrayList<>();
+        for (int end = 0; starts.size() < START_LINES && end < head.length; end++) {
             while (end < head.length && head[end] != '\n') {
                 end++;
             }
-            int text = end > 0 && head[end - 1] == '\r' ? end - 1 : end;
-            // The complement differs from the key of a file with these very bytes.
-            keys.add(HexFormat.of().toHexDigits(~ofHead(Arrays.copyOf(head, text))));
+            int length = end > 0 && head[end - 1] == '\r' ? end - 1 : end;
+            starts.add(new Start(Memo.keyOf(uri + " " + ofHead(Arrays.copyOf(head, length))), length));
         }
-        return keys;
+        return starts;
     }
 
     /** Empty unless the file is compressed. One that is damaged counts as it is stored. */
@@ -201,20 +176,16 @@ final class FileDigests {
         return one.getValue() << Integer.SIZE | other.getValue();
     }
 
-    /** Of the file's first {@code length} bytes. */
-    private static String checksum(Found found, byte[] head, long length) {
-        if (length <= HEAD_BYTES) {
-            return Long.toHexString(ofHead(head));
-        }
-        long pieces = (length + PIECE_BYTES - 1) / PIECE_BYTES;
+    private static long checksum(Found found) {
+        long pieces = (found.file().length() + PIECE_BYTES - 1) / PIECE_BYTES;
         LongStream numbers = LongStream.range(0, pieces);
-        return Long.toHexString((pieces > 1 ? numbers.parallel() : numbers)
-                .map(piece -> (2 * piece + 1) * 0x9E3779B97F4A7C15L * ofPiece(found, piece * PIECE_BYTES, length))
-                .sum());
+        return (pieces > 1 ? numbers.parallel() : numbers)
+                .map(piece -> (2 * piece + 1) * 0x9E3779B97F4A7C15L * ofPiece(found, piece * PIECE_BYTES))
+                .sum();
     }
 
-    private static long ofPiece(Found found, long start, long length) {
-        long end = Math.min(start + PIECE_BYTES, length);
+    private static long ofPiece(Found found, long start) {
+        long end = Math.min(start + PIECE_BYTES, found.file().length());
         byte[] buffer = new byte[BUFFER_BYTES];
         CRC32C sum = new CRC32C();
         try (InputFile file = found.storage().open(found.file().whole(Optional.empty()))) {

@@ -433,7 +433,8 @@ final class Increments {
                     marks ? NewFiles.Changed.SKIP : NewFiles.Changed.valueOf(policy.toUpperCase(Locale.ROOT)),
                     new Uploads(
                             input.paths(), minAge(), !settings.containsKey(SettingKey.MIN_AGE.key()), Instant.now()),
-                    path);
+                    path,
+                    file -> known.contentsOf(numbers, file));
             if (found.pass(new TreeSet<>(listed.expired()), consumed, last.exists() && !marks)) {
                 overdue.add(move.uri());
             }

@@ -2,6 +2,7 @@ package io.rondo.engine.planned.targets;
 
 import io.rondo.api.Input;
 import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
 import io.rondo.api.io.RecordReader;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
@@ -18,7 +19,9 @@ import io.rondo.engine.planned.listing.WholeFiles;
 import io.rondo.engine.planned.runs.Evidence;
 import io.rondo.engine.planned.runs.Evidence.Fate;
 import io.rondo.engine.planned.runs.Evidence.Likeness;
+import io.rondo.engine.planned.targets.FileDigests.Start;
 import io.rondo.engine.recorded.graph.JobPlan;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -49,7 +52,22 @@ final class KnownFiles {
             if (contents.equals(earlier.contents())) {
                 return Likeness.SAME;
             }
-            return contents.mayEqual(earlier.contents()) ? Likeness.ALIKE : Likeness.GROWN;
+            return contents.mayEqual(earlier.contents()) ? Likeness.ALIKE : Likeness.REVISED;
+        }
+    }
+
+    /** A file as if it ended early. */
+    private record Beginning(InputFile file, long length) implements InputFile {
+        @Override
+        public int read(long position, byte[] target, int offset, int count) throws IOException {
+            return position < length
+                    ? file.read(position, target, offset, (int) Math.min(count, length - position))
+                    : -1;
+        }
+
+        @Override
+        public void close() throws IOException {
+            file.close();
         }
     }
 
@@ -102,13 +120,16 @@ final class KnownFiles {
     /**
      * For each of an input's files, the deliveries of equal contents that the target still has.
      *
-     * @param whole whether the job reads the input whole. A file then also matches those from which it has grown, of which a
+     * @param whole whether the job reads the input whole. A file then also matches its earlier versions, of which a
      *     position would tell
      */
     private List<List<Match>> matches(int output, int input, List<Found> files, boolean whole) {
         digests.of(input(input), files);
-        Set<String> keys =
-                files.stream().flatMap(file -> keysOf(input, file, whole)).collect(Collectors.toSet());
+        Set<String> keys = files.stream()
+                .flatMap(file -> Stream.concat(
+                        digests.of(input(input), file).map(FileContents::key).stream(),
+                        startsOf(input, file, whole).map(Start::key)))
+                .collect(Collectors.toSet());
         Memo.Recollection recalled = keys.isEmpty() ? Memo.Recollection.NONE : memories.recall(output, keys, whole);
         if (recalled.holder().isPresent() && plan.runId().isEmpty()) {
             throw RondoException.user(
@@ -126,24 +147,21 @@ final class KnownFiles {
             }
         }
         return files.stream()
-                .map(file -> keysOf(input, file, whole)
-                        .flatMap(key -> byKey.getOrDefault(key, List.of()).stream())
-                        .filter(match ->
-                                digests.of(input(input), file).orElseThrow().mayEqual(match.earlier.contents())
-                                        || (whole && hasGrown(input(input), file, match.earlier.contents())))
+                .map(file -> Stream.concat(
+                                digests.of(input(input), file).stream()
+                                        .flatMap(own -> byKey.getOrDefault(own.key(), List.of()).stream()
+                                                .filter(match -> own.mayEqual(match.earlier.contents()))),
+                                startsOf(input, file, whole)
+                                        .filter(start -> byKey.containsKey(start.key()))
+                                        // A header or a title is no evidence.
+                                        .filter(start -> hasRows(input(input), file, start.length()))
+                                        .flatMap(start -> byKey.get(start.key()).stream()))
                         .toList())
                 .toList();
     }
 
-    private Stream<String> keysOf(int input, Found file, boolean withStarts) {
-        return Stream.concat(
-                digests.of(input(input), file).map(FileContents::key).stream(),
-                withStarts ? digests.starts(input(input), file).stream() : Stream.empty());
-    }
-
-    /** Every file begins with a delivery that had only the header, so the earlier part must have a row. */
-    private boolean hasGrown(Input<?, ?> input, Found file, FileContents earlier) {
-        return digests.continues(input, file, earlier) && hasRows(input, file, earlier.length() - 1);
+    private Stream<Start> startsOf(int input, Found file, boolean wanted) {
+        return wanted ? digests.starts(input(input), file).stream() : Stream.empty();
     }
 
     /**
@@ -268,16 +286,17 @@ final class KnownFiles {
         return hasRows(input, found, found.file().length());
     }
 
-    /** Whether a row begins in a file's first bytes. One that cannot be read as rows is taken to have some. */
+    /** Whether a file's first bytes hold a whole row. A whole file that cannot be read as rows is taken to have some. */
     private boolean hasRows(Input<?, ?> input, Found found, long bytes) {
         FileSlice whole = found.file()
                 .whole(WholeFiles.namedCompression(input, job.request().settings()));
-        FileSlice first = new FileSlice(
-                whole.uri(), whole.identity(), 0, bytes, whole.fileLength(), whole.hosts(), whole.compression());
-        try (RecordReader<?, ?> rows = input.format().open(found.storage().open(first), first)) {
+        FileSlice first =
+                new FileSlice(whole.uri(), whole.identity(), 0, bytes, bytes, whole.hosts(), whole.compression());
+        try (RecordReader<?, ?> rows =
+                input.format().open(new Beginning(found.storage().open(whole), bytes), first)) {
             return rows.next();
         } catch (Exception unreadable) {
-            return true;
+            return bytes == whole.fileLength();
         }
     }
 
@@ -356,10 +375,10 @@ final class KnownFiles {
                                     contents.get(i).get(), listed.get(i).file().modifiedMillis(), work);
                             Memo memo = delivery.memo(reader());
                             memories.leave(output, memo, exclusive);
-                            digests.keyForGrowth(input(input), listed.get(i))
-                                    .filter(key -> unnamed)
-                                    .ifPresent(key ->
-                                            memories.leave(output, new Memo(key, memo.reader(), memo.detail()), false));
+                            startsOf(input, listed.get(i), unnamed)
+                                    .reduce((shorter, longer) -> longer)
+                                    .ifPresent(start -> memories.leave(
+                                            output, new Memo(start.key(), memo.reader(), memo.detail()), false));
                         }
                     }
                     if (exclusive && contents.contains(Optional.<FileContents>empty())) {

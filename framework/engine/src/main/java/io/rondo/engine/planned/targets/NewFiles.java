@@ -44,8 +44,14 @@ record NewFiles(
         READ
     }
 
+    /** @param contents a file's checksum, as {@link #drop} notes it */
     static NewFiles among(
-            List<Found> listed, ConsumedFiles consumed, Changed policy, Uploads uploads, String position) {
+            List<Found> listed,
+            ConsumedFiles consumed,
+            Changed policy,
+            Uploads uploads,
+            String position,
+            Function<Found, String> contents) {
         List<Found> files = new ArrayList<>();
         List<String> changes = new ArrayList<>();
         ConsumedFiles next = new ConsumedFiles();
@@ -73,7 +79,7 @@ record NewFiles(
             }
             next.add(uri, before.filter(now::isSame).orElse(now));
             if (changed) {
-                changes.add(change(uri, before.get(), now));
+                changes.add(change(found, before.get(), changes.size() < MAX_NAMED ? contents : file -> ""));
             }
             if (before.isEmpty() || (changed && policy == Changed.READ)) {
                 files.add(found);
@@ -194,11 +200,22 @@ record NewFiles(
         }
     }
 
-    private static String change(String uri, Version before, Version now) {
-        return LocalStorage.readable(uri)
-                + (before.length() == now.length()
-                        ? " (same length, but written or touched again)"
-                        : " (" + Quantities.count(before.length(), "byte") + " then, " + now.length() + " now)");
+    private static String change(Found found, Version before, Function<Found, String> contents) {
+        String name = LocalStorage.readable(found.file().uri());
+        long length = found.file().length();
+        if (before.length() != length) {
+            return name + " (" + Quantities.count(before.length(), "byte") + " then, " + length + " now)";
+        }
+        // A storage's own checksum also depends on how a file was written.
+        String now =
+                before.contents().isEmpty() || FileDigests.keepsChecksums(found.storage()) ? "" : contents.apply(found);
+        if (now.isEmpty()) {
+            return name + " (same length, but written or touched again)";
+        }
+        return name
+                + (now.equals(before.contents())
+                        ? " (same contents, but written or touched again)"
+                        : " (same length, other contents)");
     }
 
     private static void report(List<String> changes, Changed policy, String position) {
@@ -212,7 +229,8 @@ record NewFiles(
                     "input-changed",
                     which + " Nothing was read. To go on, " + advice
                             + ", which reads all rows of such files again. To read one of them again, run "
-                            + PositionCommands.of("forget", position, "FILE") + "."));
+                            + PositionCommands.of("forget", position, "FILE")
+                            + ". Rows that were appended from them stay, so delete those first."));
         }
         Warnings.give(which + (policy == Changed.SKIP ? " Skipped." : " Read again."));
     }

@@ -133,7 +133,8 @@ public final class PositionEdit {
                 last.files().getOrDefault(owner, new ConsumedFiles()),
                 NewFiles.Changed.SKIP,
                 new Uploads(parts(owner), Duration.ZERO, false, Instant.now()),
-                LocalStorage.readable(uri));
+                LocalStorage.readable(uri),
+                file -> "");
         next.files().put(owner, found.next());
         changes.add(found.marked(owner));
         return done();

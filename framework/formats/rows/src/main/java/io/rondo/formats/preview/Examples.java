@@ -20,6 +20,7 @@ public final class Examples {
     private final Map<String, Map<Integer, Object>> columns = new HashMap<>();
     private final Set<String> withNulls = new HashSet<>();
     private boolean partial;
+    private boolean empty;
 
     void add(String column, Object value) {
         Map<Integer, Object> forms = columns.computeIfAbsent(column, first -> new LinkedHashMap<>());
@@ -55,8 +56,14 @@ public final class Examples {
         other.columns.forEach(columns::putIfAbsent);
     }
 
-    void setPartial(boolean partial) {
+    void setExtent(long rows, boolean partial) {
         this.partial = partial;
+        this.empty = rows == 0 && !partial;
+    }
+
+    /** Whether the files are known to have no row, not even a bad one. */
+    public boolean isEmpty() {
+        return empty;
     }
 
     /** Whether the files have rows beyond the sample. */

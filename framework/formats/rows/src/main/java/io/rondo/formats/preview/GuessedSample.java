@@ -71,7 +71,7 @@ abstract class GuessedSample<T> extends Sample {
     @Override
     final Shape.Struct columns(boolean allFiles, Consumer<Note> notes) {
         partial = cut || !allFiles;
-        examples.setPartial(partial);
+        examples.setExtent(rows + badRows, partial);
         if (partial) {
             notes.accept(Note.notice(String.format(
                     Locale.ROOT,
