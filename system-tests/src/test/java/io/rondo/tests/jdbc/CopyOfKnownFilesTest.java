@@ -178,6 +178,25 @@ class CopyOfKnownFilesTest {
     }
 
     @Test
+    void equalFilesOfOtherPartitionsHaveOtherRows() throws Exception {
+        schema = databases.newSchema(Kind.SQLITE);
+        Path in = directory.resolve("in");
+        String[] incremental = {"--incremental", directory + "/position"};
+        for (int day = 1; day <= 3; day++) {
+            minutes = day / 3; // the first two have one time
+            Path part = file("in/day=" + day + "/stock.csv", "id\n1\n");
+            copy(0, in, incremental);
+            copy(0, part.getParent(), "--append", "--as", "appended");
+        }
+        Files.move(
+                in.resolve("day=1"), Files.createDirectory(in.resolve("done")).resolve("day=1"));
+        copy(0, in, incremental);
+        for (String table : List.of("events", "appended")) {
+            assertEquals(List.of("1", "2", "3"), schema.sql("SELECT day FROM " + table + " ORDER BY day"));
+        }
+    }
+
+    @Test
     void aFirstDeliveryOfNullsIsLoaded() throws Exception {
         schema = databases.newSchema(Kind.SQLITE);
         copy(0, file("a.jsonl", "{\"id\": null}\n"), "--append");

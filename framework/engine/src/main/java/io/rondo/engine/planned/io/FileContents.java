@@ -6,7 +6,7 @@ package io.rondo.engine.planned.io;
  * <p>Files are first told apart by their beginnings, which a compression does not hide. The rest of two files can be compared only
  * if both are stored in the same way. So Rondo may know that two files differ, or that they are the same, or neither.
  *
- * @param key as in a {@link Memo}; covers the first 64 KiB, after any decompression
+ * @param key as in a {@link Memo}; covers the first 64 KiB, after any decompression, and the file's partition
  * @param length as it is stored
  * @param checksum of all stored bytes
  */

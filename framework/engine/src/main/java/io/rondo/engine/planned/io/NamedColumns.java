@@ -19,6 +19,9 @@ public interface NamedColumns {
      */
     Map<Integer, Ranges.Span> directoryValues(String uri);
 
+    /** Those of a file's directories that give the record a value, as text; empty if none does. Targets store its digest. */
+    String partitionOf(String uri);
+
     /**
      * Whether a file has a column of its own for one of these components, which then counts in place of its directory. A file in
      * another format has none. Several threads may ask at once.

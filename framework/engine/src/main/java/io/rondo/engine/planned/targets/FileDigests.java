@@ -9,6 +9,7 @@ import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.io.FileContents;
 import io.rondo.engine.planned.io.FileContents.Form;
 import io.rondo.engine.planned.io.Memo;
+import io.rondo.engine.planned.io.NamedColumns;
 import io.rondo.engine.planned.listing.InputFiles.Found;
 import io.rondo.engine.planned.listing.WholeFiles;
 import io.rondo.plan.compress.BlockSource;
@@ -71,6 +72,11 @@ final class FileDigests {
         return storage instanceof BucketStorage || storage.scheme().equals("rondo");
     }
 
+    /** What a file's directories add to its rows. Equal bytes in another partition are other contents. */
+    static String partitionOf(Input<?, ?> input, String uri) {
+        return input.format() instanceof NamedColumns columns ? columns.partitionOf(uri) : "";
+    }
+
     /** In the order of the files; empty for one that the submitter cannot read, as its tasks may. */
     List<Optional<FileContents>> of(Input<?, ?> input, List<Found> files) {
         long bytes = files.stream().mapToLong(found -> found.file().length()).sum();
@@ -124,8 +130,10 @@ final class FileDigests {
                     ? Memo.keyOf(found.storage().stamp(found.file()))
                     : Long.toHexString(length > HEAD_BYTES ? checksum(found) : ofHead(head));
             Form form = unpacked.isPresent() ? Form.PACKED : kept ? Form.KEPT : Form.READ;
+            String key = HexFormat.of().toHexDigits(ofHead(unpacked.orElse(head)));
+            String partition = partitionOf(input, whole.uri());
             return new Digest(
-                    new FileContents(HexFormat.of().toHexDigits(ofHead(unpacked.orElse(head))), form, length, checksum),
+                    new FileContents(partition.isEmpty() ? key : Memo.keyOf(key + partition), form, length, checksum),
                     input.format().decompresses() && unpacked.isEmpty() ? startsOf(whole.uri(), head) : List.of());
         }
     }

@@ -472,7 +472,7 @@ final class Increments {
 
         /** A moved file would replace its partitions once more. Only the position knows its contents. */
         private void dropMoved(NewFiles found, List<Found> listed, ConsumedFiles consumed) {
-            Map<String, String> originals = found.repeats(consumed);
+            Map<String, String> originals = repeats(found, consumed);
             Set<String> present = listed.stream().map(file -> file.file().uri()).collect(Collectors.toSet());
             originals.values().removeIf(present::contains);
             known.digest(numbers, found.files());
@@ -488,9 +488,19 @@ final class Increments {
             found.drop(moved, file -> known.contentsOf(numbers, file));
         }
 
+        private Map<String, String> repeats(NewFiles found, ConsumedFiles consumed) {
+            Input<?, ?> input = input(numbers.get(0)).files().orElseThrow();
+            Map<String, String> originals = found.repeats(consumed);
+            originals
+                    .entrySet()
+                    .removeIf(pair -> !FileDigests.partitionOf(input, pair.getKey())
+                            .equals(FileDigests.partitionOf(input, pair.getValue())));
+            return originals;
+        }
+
         /** For a job whose targets remember no files. */
         private void reportRepeats(NewFiles found, ConsumedFiles consumed) {
-            Map<String, String> originals = found.repeats(consumed);
+            Map<String, String> originals = repeats(found, consumed);
             int first = numbers.get(0);
             for (Found file : found.files()) {
                 if (originals.containsKey(file.file().uri())
@@ -523,7 +533,7 @@ final class Increments {
                 return List.of();
             }
             String skipping = last.exists() ? PositionCommands.of("mark-read", path) : "";
-            Map<String, String> originals = found.repeats(consumed);
+            Map<String, String> originals = repeats(found, consumed);
             Map<String, Found> byUri = new HashMap<>();
             (originals.isEmpty() ? List.<Found>of() : listed)
                     .forEach(file -> byUri.put(file.file().uri(), file));

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A format whose values are records and whose keys are positions. It reports bad data as {@link WatchedFile} does.
@@ -61,6 +62,14 @@ public abstract class RowInput<R> implements InputFormat<Long, R>, RejectingForm
             }
         }
         return values;
+    }
+
+    @Override
+    public final String partitionOf(String uri) {
+        return DirectoryColumns.of(uri).entrySet().stream()
+                .filter(column -> type.fieldOf(column.getKey()) >= 0)
+                .map(column -> column.getKey() + "=" + column.getValue())
+                .collect(Collectors.joining("/"));
     }
 
     @Override
