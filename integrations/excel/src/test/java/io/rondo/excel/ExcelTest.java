@@ -552,6 +552,25 @@ class ExcelTest {
         assertRefused(file, Rows.input("in", table), "line 33 holds the totals");
     }
 
+    record Sale(String shop, long amount) {}
+
+    record Numbered(long shop, long amount) {}
+
+    @Test
+    void totalsThatFitARecordAreRefused() throws Exception {
+        StringBuilder sheet = new StringBuilder(row(1, text("shop"), text("amount")));
+        for (int row = 2; row < 5; row++) {
+            sheet.append(row(row, number("7", 0), number("125", 0)));
+        }
+        Path file = workbook("", "name='A'", sheet + row(5, text("All"), number("375", 0)));
+        assertRefused(file, Excel.rows("in", Sale.class), "line 5 holds the totals");
+        assertEquals(
+                3,
+                rows(file, Excel.rows("in", Sale.class, "", CsvOptions.DEFAULT.withFooterLines(1)))
+                        .size());
+        assertRefused(file, Excel.rows("in", Numbered.class), "row 5", "shop", "All");
+    }
+
     @Test
     void aCopyAsksWhichOfTwoSheetsHasTheRows() throws Exception {
         Path file = workbook("", "name='North'", towns("Kiel"), "name='South'", towns("Graz"));

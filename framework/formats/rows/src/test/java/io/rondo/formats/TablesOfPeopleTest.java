@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.Input;
 import io.rondo.api.io.FileSlice;
 import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.table.FileTable;
 import io.rondo.formats.table.Rows;
 import java.io.IOException;
@@ -53,7 +55,11 @@ class TablesOfPeopleTest {
                 "",
                 Map.of("rondo.csv", options),
                 note -> {});
-        var format = Rows.input("in", table).format();
+        return read(file, Rows.input("in", table));
+    }
+
+    private static List<String> read(Path file, Input<Long, ?> input) throws Exception {
+        var format = input.format();
         long size = Files.size(file);
         long step = format.splittable() && !file.toString().endsWith(".gz") ? SLICE : size;
         List<String> rows = new ArrayList<>();
@@ -215,6 +221,36 @@ class TablesOfPeopleTest {
         List<String> rows = read(file("a.csv", text), "");
         assertEquals(3, rows.size());
         assertFalse(rows.get(0).contains(", "), rows.get(0));
+    }
+
+    record Sale(String shop, long amount) {}
+
+    record Numbered(long shop, long amount) {}
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5000})
+    void totalsThatFitARecordAreRefused(int count) throws Exception {
+        String rows = "shop,amount/" + "north,125/".repeat(count);
+        var sales = Csv.rows("in", Sale.class);
+        assertEquals(count + 1, read(file("a.csv", rows + "south,4711/"), sales).size());
+
+        Path file = file("a.csv", rows + "Total," + 125 * count + "/");
+        String message = assertThrows(Exception.class, () -> read(file, sales)).getMessage();
+        assertTrue(message.contains("line " + (count + 2) + " holds the totals"), message);
+        assertEquals(
+                count,
+                read(file, Csv.rows("in", Sale.class, CsvOptions.DEFAULT.withFooterLines(1)))
+                        .size());
+    }
+
+    /** So a job that sets bad rows aside goes on. */
+    @ParameterizedTest
+    @ValueSource(strings = {"Total", ""})
+    void totalsThatFitNoRecordAreABadRow(String label) throws Exception {
+        Path file = file("a.csv", "shop,amount/1,125/2,250/3,17/" + label + ",392/");
+        String message = assertThrows(Exception.class, () -> read(file, Csv.rows("in", Numbered.class)))
+                .getMessage();
+        assertTrue(message.contains("shop") && !message.contains("holds the totals"), message);
     }
 
     @Test

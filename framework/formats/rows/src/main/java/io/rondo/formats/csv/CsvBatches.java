@@ -126,9 +126,7 @@ final class CsvBatches implements SliceBatches {
             return -1;
         }
         batches++;
-        if (Sampled.class.isAssignableFrom(type.javaClass())
-                && check.isEmptyFrom(scanner.start(scanned))
-                && !text.goesOn()) {
+        if (check.isEmptyFrom(scanner.start(scanned)) && !text.goesOn()) {
             refuseTotals();
         }
         recodes =
@@ -154,19 +152,41 @@ final class CsvBatches implements SliceBatches {
     /** For a batch that may end the file. Only a row that the first rows do not rule out makes it read more of them. */
     private void refuseTotals() throws IOException {
         List<List<String>> end = new ArrayList<>();
+        List<Integer> rows = new ArrayList<>();
         for (int row = scanned - 1; row >= 0 && end.size() < Totals.LAST_ROWS; row--) {
             if (!check.isSkipped(row) && !check.isEmpty(row)) {
                 end.add(0, cells(row));
+                rows.add(0, row);
             }
         }
         Optional<Totals> totals = Totals.among(end, dialect.options(), dialect.numbers());
-        if (totals.isPresent() && addFile(totals.get())) {
+        if (totals.isPresent()
+                && passesAsData(rows.get(end.lastIndexOf(totals.get().cells())))
+                && addFile(totals.get())) {
             Optional<String> problem = totals.get().problem(dialect.options());
             if (problem.isPresent()) {
                 throw new UnreadableInput(
                         Note.refusal(problem.get()).in(slice.uri()).text());
             }
         }
+    }
+
+    /** Totals that do not fit a program's record are a bad row, which the program may set aside. */
+    private boolean passesAsData(int row) throws IOException {
+        return Sampled.class.isAssignableFrom(type.javaClass())
+                || (check.problem(row, false) == null
+                        && IntStream.range(0, columns.length).allMatch(field -> fits(row, field)));
+    }
+
+    private boolean fits(int row, int field) {
+        if (dialect.header().position(field) < 0 || !mayBeBad(field)) {
+            return true;
+        }
+        Column column = Column.of(type.classOf(field), Column.BATCH_ROWS);
+        var parser = new CsvColumn(scanner, dialect, laterMark, field, name(field), column);
+        List<BadValue> problems = new ArrayList<>();
+        parser.parse(text.bytes(), new int[] {row}, 1, null, (bad, problem) -> problems.add(problem));
+        return problems.isEmpty() && (dialect.header().type(field).nullable() || !column.isNull(row));
     }
 
     private boolean addFile(Totals totals) throws IOException {

@@ -125,6 +125,11 @@ public final class Totals {
                         .filter(totals -> totals.sums.stream().anyMatch(sum -> sum.total != null));
     }
 
+    /** The row that may hold the totals. */
+    public List<String> cells() {
+        return last;
+    }
+
     private static boolean isRemark(List<String> row, NumberStyle style) {
         return row.stream().filter(text -> !text.isBlank()).count() <= 1
                 && row.stream().allMatch(text -> number(text, style) == null);
@@ -221,6 +226,6 @@ public final class Totals {
                                 + (footer > 1 ? " with what follows it" : "") + ", use -D rondo.csv="
                                 + (belowGap ? "'footer=%s skip-empty-rows'" : "footer=%s")
                                         .formatted(options.footerLines() + footer)
-                                + " if each file ends so, and otherwise copy this file apart with that option. If it is a row, use -D rondo.csv=keep-totals");
+                                + " if each file ends so, and otherwise read this file apart with that option. If it is a row, use -D rondo.csv=keep-totals");
     }
 }

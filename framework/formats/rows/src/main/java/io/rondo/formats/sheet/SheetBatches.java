@@ -164,9 +164,7 @@ final class SheetBatches implements SliceBatches {
         if (next.size() < Column.BATCH_ROWS) {
             rows.close();
             rows = null;
-            if (Sampled.class.isAssignableFrom(type.javaClass())) {
-                refuseTotals();
-            }
+            refuseTotals();
             end.clear();
         }
         return next;
@@ -175,7 +173,8 @@ final class SheetBatches implements SliceBatches {
     private void refuseTotals() throws IOException {
         Optional<Totals> totals =
                 Totals.among(end.stream().map(SheetRow::texts).toList(), options.given(), NumberStyle.POINT);
-        if (totals.isPresent()) {
+        if (totals.isPresent()
+                && end.stream().anyMatch(row -> row.texts().equals(totals.get().cells()) && passesAsData(row))) {
             try (var all = new DataRows(tables.get(current), options, note -> {})) {
                 for (SheetRow row; (row = all.next()) != null; ) {
                     if (!totals.get().add(row.texts(), row.number())) {
@@ -184,6 +183,23 @@ final class SheetBatches implements SliceBatches {
                 }
             }
             totals.get().problem(options.given()).map(Note::refusal).ifPresent(notes);
+        }
+    }
+
+    /** Totals that do not fit a program's record are a bad row, which the program may set aside. */
+    private boolean passesAsData(SheetRow row) {
+        return Sampled.class.isAssignableFrom(type.javaClass())
+                || IntStream.range(0, types.size())
+                        .filter(field -> header().position(field) >= 0)
+                        .allMatch(field -> fits(row.cell(header().position(field)), types.get(field)));
+    }
+
+    private boolean fits(Cell cell, ScalarType wanted) {
+        try {
+            return (!nullTexts.contains(cell.text()) && cell.as(wanted, options.numbers()) != null)
+                    || wanted.nullable();
+        } catch (BadValue e) {
+            return false;
         }
     }
 
