@@ -71,4 +71,9 @@ public interface AttemptHost {
 
     /** Whether user code gets each view as a {@link BorrowedView}, which costs a copy. */
     boolean overwritesViews();
+
+    /** Whether it compares the results of a task's attempts, and so need not refuse one that meets the static state of another. */
+    default boolean comparesAttempts() {
+        return false;
+    }
 }

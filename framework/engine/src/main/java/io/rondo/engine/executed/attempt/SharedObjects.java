@@ -18,6 +18,7 @@ public final class SharedObjects implements Closeable {
 
     private final BroadcastTables tables = new BroadcastTables();
     private final TaskStreams streams = TaskStreams.ofNewJob();
+    private final FirstAttempts firstAttempts = new FirstAttempts();
 
     /** By the names that a program gives, and by the classes of an integration. */
     private final Map<Object, Object> objects = new ConcurrentHashMap<>();
@@ -42,6 +43,10 @@ public final class SharedObjects implements Closeable {
 
     BroadcastTables tables() {
         return tables;
+    }
+
+    FirstAttempts firstAttempts() {
+        return firstAttempts;
     }
 
     TaskStreams streams() {

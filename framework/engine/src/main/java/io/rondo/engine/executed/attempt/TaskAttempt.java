@@ -18,6 +18,7 @@ import io.rondo.engine.executed.shuffle.Partition;
 import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.executed.task.Driver;
 import io.rondo.engine.planned.io.RecordLimits;
+import io.rondo.engine.planned.job.StaticState;
 import io.rondo.engine.planned.job.StepsInTurns;
 import io.rondo.engine.planned.physical.PlanNode;
 import io.rondo.engine.planned.physical.Shuffle;
@@ -126,6 +127,9 @@ public final class TaskAttempt implements TaskHost, Closeable {
             idle = new IdleTime(attempt, graph, task.repeated(), driver::rowsOf);
             try {
                 UserCode.call(this::check, driver::open);
+                if (!host.comparesAttempts()) {
+                    requireUnusedStaticState();
+                }
                 runRecords();
             } catch (OutOfMemoryError e) {
                 HeapReserve.FOR_CLEANUP.release();
@@ -143,6 +147,13 @@ public final class TaskAttempt implements TaskHost, Closeable {
             attempt.estimatesBy(AttemptState.NO_ESTIMATE);
             attempt.dropForeignInterrupt();
         }
+    }
+
+    private void requireUnusedStaticState() {
+        ClassLoader classes = Thread.currentThread().getContextClassLoader();
+        job.shared()
+                .firstAttempts()
+                .requireSameStart(task, StaticState.valuesFrom(head.id(), graph.physical(), job.settings(), classes));
     }
 
     private void runRecords() throws Exception {

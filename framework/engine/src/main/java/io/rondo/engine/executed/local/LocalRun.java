@@ -339,6 +339,11 @@ final class LocalRun implements AutoCloseable {
         public void madeSharedObject() {}
 
         @Override
+        public boolean comparesAttempts() {
+            return true;
+        }
+
+        @Override
         public boolean overwritesViews() {
             return true;
         }

@@ -218,6 +218,7 @@ public final class JobPlanner {
             settings.put(JobPlan.UNSPECULATED, unspeculated);
         }
         StepsInTurns.addTo(settings, plan, stateful.rule());
+        StaticState.addTo(settings, stateful.rule());
         settings.putAll(plan.fixed());
         if (!plan.speculation() || !PathConnector.allOf(plan).allMatch(PathConnector::allowsSpeculation)) {
             settings.put(SettingKey.SPECULATION.key(), "false");

@@ -29,10 +29,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -69,6 +71,7 @@ public final class StateRule {
     private final List<StateUse> uses;
     private final List<Limit> limits = new ArrayList<>();
     private final Map<Integer, Set<Field>> scratch = new HashMap<>();
+    private final Map<Integer, Set<Field>> staticState = new TreeMap<>();
     private final Set<String> said = new HashSet<>();
 
     /** The functions of declared steps that a later call has recorded again, as {@code reducers} does with a sort. */
@@ -113,6 +116,11 @@ public final class StateRule {
     /** In the order of the steps, and for each step in that of the needs. */
     public List<Limit> limits() {
         return Collections.unmodifiableList(limits);
+    }
+
+    /** By the ids of steps, the static fields in which they certainly keep state that no declaration covers. */
+    public Map<Integer, Set<Field>> staticState() {
+        return Collections.unmodifiableMap(staticState);
     }
 
     public boolean needs(Step step, Need need) {
@@ -216,7 +224,9 @@ public final class StateRule {
                     giveOneTask(use, state);
                 }
             }
+            noteStatic(use, use.inChoiceOfEffects());
         }
+        noteStatic(use, inResult);
         for (State state : inResult) {
             if (!isAccepted(use, state)) {
                 requireOneTask(use, state);
@@ -230,6 +240,18 @@ public final class StateRule {
                 && said.add(step.shown())) {
             Warnings.notice(step.shown() + " was not checked for state, since Rondo cannot read "
                     + use.unreadable().get() + ". " + advice(use));
+        }
+    }
+
+    private void noteStatic(StateUse use, List<State> states) {
+        for (State state : states) {
+            if (state.isCertain() && !isAccepted(use, state)) {
+                state.keptIn()
+                        .get()
+                        .ifPresent(field -> staticState
+                                .computeIfAbsent(use.step().id(), first -> new LinkedHashSet<>())
+                                .add(field));
+            }
         }
     }
 

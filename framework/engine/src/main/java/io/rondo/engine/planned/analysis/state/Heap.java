@@ -7,6 +7,7 @@ import io.rondo.engine.planned.analysis.code.Callee;
 import io.rondo.engine.planned.analysis.code.ControlFlow;
 import io.rondo.engine.planned.analysis.code.KnownClasses;
 import io.rondo.engine.planned.analysis.code.Members;
+import io.rondo.engine.planned.analysis.code.UnknownCode;
 import java.io.PrintStream;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -17,8 +18,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.objectweb.asm.Opcodes;
@@ -103,6 +106,8 @@ final class Heap {
                         "a captured " + field.getType().getSimpleName(),
                         object.bodies);
                 value.objects().forEach(captured -> captured.isCaptured = true);
+                value.objects()
+                        .forEach(captured -> captured.holder = captured.holder == null ? object : captured.holder);
                 object.captured.add(value);
             }
         }
@@ -112,6 +117,43 @@ final class Heap {
     private static boolean isBox(Object instance) {
         return instance instanceof Boolean
                 || (instance instanceof Number && instance.getClass().getName().startsWith("java.lang."));
+    }
+
+    /** A static field from which {@code define} has taken this object or one that holds it, as for {@code SEEN::add}. */
+    Optional<Field> staticFieldOf(HeapObject object) {
+        Set<HeapObject> holders = new LinkedHashSet<>();
+        HeapObject next = object;
+        while (next != null && holders.add(next)) {
+            next = next.holder;
+        }
+        List<Field> fields = new ArrayList<>();
+        try {
+            initialised.forEach(type -> fields.addAll(List.of(type.getDeclaredFields())));
+            holders.forEach(holder -> holder.bodies.forEach(body -> fields.addAll(boundIn(body.host()))));
+            fields.removeIf(field -> !Modifier.isStatic(field.getModifiers()) || !field.trySetAccessible());
+            return holders.stream()
+                    .flatMap(holder -> fields.stream()
+                            .filter(field -> field.getType().isInstance(holder.instance)
+                                    && Members.valueOf(field, null) == holder.instance))
+                    .findFirst();
+        } catch (UnknownCode | LinkageError unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** The static fields to which a class binds method references. The compiler copies such a value, to check it for null. */
+    private static List<Field> boundIn(Class<?> type) {
+        List<Field> fields = new ArrayList<>();
+        for (Callee method : new CallGraph().methodsOf(type)) {
+            for (AbstractInsnNode at : method.code().instructions) {
+                if (at.getOpcode() == Opcodes.GETSTATIC
+                        && at instanceof FieldInsnNode access
+                        && at.getNext().getOpcode() == Opcodes.DUP) {
+                    fields.add(Members.field(Members.load(type, access.owner), access.name));
+                }
+            }
+        }
+        return fields;
     }
 
     /** The object whose cells are a class's static fields. */
@@ -218,6 +260,7 @@ final class Heap {
         }
         for (HeapObject object : initial.objects()) {
             object.staticField = object.staticField == null ? cell.staticField : object.staticField;
+            object.holder = object.holder == null ? cell.owner : object.holder;
         }
         cell.initial = new Traced(initial.objects(), Set.of(), zero ? 0 : null);
     }

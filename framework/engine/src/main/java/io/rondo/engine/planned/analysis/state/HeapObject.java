@@ -29,6 +29,9 @@ final class HeapObject {
     /** The static field through which it is reached; null if there is none. */
     Field staticField;
 
+    /** The first object in which it was found; null if there is none. */
+    HeapObject holder;
+
     /** Whether the engine will make it, so that its fields are zero until its constructor has run. */
     boolean isUnmade;
 

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -59,9 +60,11 @@ public final class StateUse {
      * @param name such as {@code the field Sales.previous}
      * @param isCertain false if it may only save work, or if the code is not known for certain
      * @param isStatic whether it is reached through a static field
+     * @param keptIn gives the static field that holds it, also if the function has captured that field's object
      * @param writer the function that changes it
      */
-    public record State(String name, boolean isCertain, boolean isStatic, StateUse writer) {}
+    public record State(
+            String name, boolean isCertain, boolean isStatic, StateUse writer, Supplier<Optional<Field>> keptIn) {}
 
     private enum Phase {
         SETUP,
@@ -282,7 +285,7 @@ public final class StateUse {
         });
         List<State> found = stateIn(origins, isMapperOrReducer() ? observed() : origins, (cell, write) -> true);
         for (Cell cell : isCutShort ? written : Set.<Cell>of()) {
-            found.add(new State(cell.name, false, cell.staticField != null, this));
+            found.add(stateOf(cell, false, this));
         }
         return found;
     }
@@ -314,7 +317,7 @@ public final class StateUse {
     public List<State> inSideEffects() {
         Set<Object> logged = Cell.closure(effects.logged, origin -> true);
         List<State> found = stateIn(effects.ofRecord, observed(), (cell, write) -> true);
-        found.addAll(stateIn(effects.certain, observed(), (cell, write) -> write.collectsRecords()));
+        found.addAll(inChoiceOfEffects());
         found.addAll(stateIn(
                 effects.tested,
                 observed(),
@@ -322,6 +325,11 @@ public final class StateUse {
                         && (cell.isCapturedVariable()
                                 || (cell.accumulates(write) && !cell.isLatch && !cell.isMemo(write)))));
         return found;
+    }
+
+    /** The collections of earlier records that decide whether a side effect takes place. */
+    public List<State> inChoiceOfEffects() {
+        return stateIn(effects.certain, observed(), (cell, write) -> write.collectsRecords());
     }
 
     private Set<Object> observed() {
@@ -356,13 +364,21 @@ public final class StateUse {
                             ? showsMisses(cell, all, observed) || emitsOnlyWithout(cell, write)
                             : !isHandedOn(write);
                     if (shows || mayBeMemo) {
-                        found.add(new State(
-                                cell.name, shows && !write.isGuess, cell.staticField != null, write.function));
+                        found.add(stateOf(cell, shows && !write.isGuess, write.function));
                     }
                 }
             }
         }
         return found;
+    }
+
+    private State stateOf(Cell cell, boolean isCertain, StateUse writer) {
+        return new State(
+                cell.name,
+                isCertain,
+                cell.staticField != null,
+                writer,
+                () -> Optional.ofNullable(cell.staticField).or(() -> entry.heap.staticFieldOf(cell.owner)));
     }
 
     /** Whether a cell is only asked for shortcuts. */
