@@ -68,7 +68,8 @@ public record Output<K, V>(
 
     /**
      * The same output as one file whose name is the path. One task writes all records, in the order that the part
-     * files would have. The setting {@code rondo.output-compression} does not apply.
+     * files would have. The setting {@code rondo.output-compression} does not apply: unless {@link #compressed} is called,
+     * text is compressed if the name ends with {@code .gz}, {@code .bz2} or {@code .zst}.
      */
     public Output<K, V> asFile() {
         return new Output<>(path, format, mode, true, partitions);

@@ -22,10 +22,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The files that a copy writes. A path with a format's suffix is one file, and any other a directory. */
-record FileTarget(String format, Optional<String> compression, boolean isOneFile) {
+record FileTarget(String format, boolean isOneFile) {
     private static final Pattern SUFFIX = Pattern.compile(
-            "\\.(csv|tsv|jsonl?|ndjson|avro|parquet|orc|xlsx?|db|sqlite3?|duckdb|txt|xml|sql|zip|xz|lz4|gz)(?:\\.(gz|bz2|zst))?$");
-    private static final Map<String, String> COMPRESSIONS = Map.of("gz", "gzip", "bz2", "bzip2", "zst", "zstd");
+            "\\.(csv|tsv|jsonl?|ndjson|avro|parquet|orc|xlsx?|db|sqlite3?|duckdb|txt|xml|sql|zip|xz|lz4|gz)(?:\\.(?:gz|bz2|zst))?$");
 
     private static final Set<String> FLAT_FORMATS = Set.of("csv", "tsv");
     private static final Set<Class<?>> NESTED = Set.of(List.class, Map.class, Row.class);
@@ -37,11 +36,8 @@ record FileTarget(String format, Optional<String> compression, boolean isOneFile
             throw new IllegalPlan("Avro and Parquet are compressed inside. Leave out the last suffix.");
         }
         return suffix.find()
-                ? new FileTarget(
-                        format.orElse(suffix.group(1)),
-                        Optional.ofNullable(suffix.group(2)).map(COMPRESSIONS::get),
-                        true)
-                : new FileTarget(format.orElse("parquet"), Optional.empty(), false);
+                ? new FileTarget(format.orElse(suffix.group(1)), true)
+                : new FileTarget(format.orElse("parquet"), false);
     }
 
     /**
@@ -95,8 +91,7 @@ record FileTarget(String format, Optional<String> compression, boolean isOneFile
         if (transfer.action().appends() && !isFlat()) { // readers of CSV go by position
             files = files.addingColumns();
         }
-        Output<Object, Record> compressed = compression.map(files::compressed).orElse(files);
-        return isOneFile ? compressed.asFile() : compressed;
+        return isOneFile ? files.asFile() : files;
     }
 
     Output<Object, Record> files(String path) {

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -140,6 +141,17 @@ class SingleFilesTest {
 
     private static String table(LongStream ids) {
         return ids.mapToObj(id -> id + "\n").collect(Collectors.joining("", "id\n", ""));
+    }
+
+    @Test
+    void theNameChoosesTheCompression(MiniCluster cluster) throws IOException {
+        Path file = directory.resolve("sales.csv.gz");
+        run(cluster, Sales.class, file.toString(), "3000", "ERROR_IF_EXISTS");
+        try (var in = new GZIPInputStream(Files.newInputStream(file))) {
+            assertEquals(table(LongStream.range(0, 3000)), new String(in.readAllBytes(), StandardCharsets.UTF_8));
+        }
+        assertRefused(
+                "cannot write xz", cluster, directory.resolve("sales.csv.xz").toString(), "ERROR_IF_EXISTS");
     }
 
     @Test

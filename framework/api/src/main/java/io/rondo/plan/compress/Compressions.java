@@ -51,6 +51,12 @@ public final class Compressions {
         return List.of("none", "gzip", "bzip2", "zstd");
     }
 
+    /** The name of the compression that a path's suffix announces, in upper or lower case; {@code none} for any other suffix. */
+    public static String announcedBy(String path) {
+        return BY_SUFFIX.getOrDefault(
+                path.substring(Math.max(0, path.lastIndexOf('.'))).toLowerCase(Locale.ROOT), "none");
+    }
+
     /** Throws IllegalArgumentException, which lists the names, unless inputs can have this compression. */
     public static void requireReadable(String name) {
         requireAmong(READABLE, name);

@@ -12,6 +12,7 @@ import io.rondo.api.RejectLimit;
 import io.rondo.api.WithRejects;
 import io.rondo.api.io.Destination;
 import io.rondo.api.io.Origin;
+import io.rondo.api.io.OutputFormat;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.base.config.SettingKey;
@@ -34,6 +35,8 @@ import io.rondo.engine.recorded.graph.TaskBinding;
 import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.engine.recorded.reject.RejectingSource;
 import io.rondo.engine.recorded.reject.TappedInput;
+import io.rondo.plan.compress.CompressedOutput;
+import io.rondo.plan.compress.Compressions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -393,7 +396,7 @@ final class PlanRecorder implements Plan {
         Destination<?, ?> typed = sink instanceof Output<?, ?> files
                 ? new Output<>(
                         files.path(),
-                        files.format().forValues(types.rawValueClass()),
+                        compressedAsNamed(files).forValues(types.rawValueClass()),
                         files.mode(),
                         files.singleFile(),
                         files.partitions())
@@ -401,6 +404,19 @@ final class PlanRecorder implements Plan {
         OutputPlan<?, ?> output = new OutputPlan<>(outputName, main, typed, types, directory);
         output.namedPartitions(); // refuses those that do not fit the columns
         outputs.add(output);
+    }
+
+    /** A single file of text gets the compression of its suffix, unless the program has chosen one. */
+    private static OutputFormat<?, ?> compressedAsNamed(Output<?, ?> files) {
+        if (!files.singleFile() || !files.format().text()) {
+            return files.format();
+        }
+        String compression = Compressions.announcedBy(files.path());
+        if (!Compressions.names().contains(compression)) {
+            throw new IllegalPlan("Rondo cannot write " + compression + ", which the name " + files.path()
+                    + " announces. End the name with .gz, .bz2 or .zst, or leave out that suffix.");
+        }
+        return CompressedOutput.bySetting(files.format(), compression);
     }
 
     /** Any mapper or reducer may write to a named output, so the analyses must count its directories' function as theirs. */
