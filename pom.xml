@@ -7,7 +7,7 @@
 
   <groupId>io.rondo</groupId>
   <artifactId>rondo-parent</artifactId>
-  <version>0.8.0-SNAPSHOT</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
 
   <name>Rondo</name>

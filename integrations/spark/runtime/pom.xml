@@ -7,7 +7,7 @@
   <!-- It has no parent, so that Spark's libraries keep the versions that Spark asks for. -->
   <groupId>io.rondo</groupId>
   <artifactId>rondo-spark-runtime</artifactId>
-  <version>0.8.0-SNAPSHOT</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <description>Fetches Spark into target/jars, for the tests and for bin/submit without a SPARK_HOME.</description>
 
