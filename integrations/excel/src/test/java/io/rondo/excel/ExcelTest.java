@@ -559,16 +559,16 @@ class ExcelTest {
     @Test
     void totalsThatFitARecordAreRefused() throws Exception {
         StringBuilder sheet = new StringBuilder(row(1, text("shop"), text("amount")));
-        for (int row = 2; row < 5; row++) {
+        for (int row = 2; row < 7; row++) {
             sheet.append(row(row, number("7", 0), number("125", 0)));
         }
-        Path file = workbook("", "name='A'", sheet + row(5, text("All"), number("375", 0)));
-        assertRefused(file, Excel.rows("in", Sale.class), "line 5 holds the totals");
+        Path file = workbook("", "name='A'", sheet + row(7, text("All"), number("625", 0)));
+        assertRefused(file, Excel.rows("in", Sale.class), "line 7 holds the totals");
         assertEquals(
-                3,
+                5,
                 rows(file, Excel.rows("in", Sale.class, "", CsvOptions.DEFAULT.withFooterLines(1)))
                         .size());
-        assertRefused(file, Excel.rows("in", Numbered.class), "row 5", "shop", "All");
+        assertRefused(file, Excel.rows("in", Numbered.class), "row 7", "shop", "All");
     }
 
     @Test

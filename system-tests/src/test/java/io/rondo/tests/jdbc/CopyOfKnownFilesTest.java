@@ -197,6 +197,13 @@ class CopyOfKnownFilesTest {
     }
 
     @Test
+    void aDirectoryDoesNotCountIfTheFileHasItsColumn() throws Exception {
+        schema = databases.newSchema(Kind.SQLITE);
+        copy(0, file("day=1/a.csv", "id,day\n7,1\n"), "--append");
+        assertRefused("loaded-before", file("day=2/a.csv", "id,day\n7,1\n"), "--append");
+    }
+
+    @Test
     void aFirstDeliveryOfNullsIsLoaded() throws Exception {
         schema = databases.newSchema(Kind.SQLITE);
         copy(0, file("a.jsonl", "{\"id\": null}\n"), "--append");

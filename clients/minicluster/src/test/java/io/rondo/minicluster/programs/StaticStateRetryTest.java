@@ -17,6 +17,7 @@ import io.rondo.minicluster.junit.MiniClusterTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -46,6 +47,7 @@ class StaticStateRetryTest {
         private static final Set<String> SEEN = new HashSet<>();
         private static final Set<String> SENT = new HashSet<>();
         private static final Set<String> EMPTIED = new HashSet<>();
+        private static LocalDate previous = LocalDate.MIN;
         private static final Map<String, String> CACHE = new HashMap<>();
 
         @Override
@@ -53,6 +55,7 @@ class StaticStateRetryTest {
             Dataset<Long, String> lines = plan.read(Text.lines(args.get(1)));
             Set<String> captured = new HashSet<>();
             EMPTIED.clear();
+            previous = LocalDate.MIN;
             Dataset<Long, String> kept = switch (args.get(0)) {
                 case "static" -> lines.filter(SEEN::add);
                 case "lambda" -> lines.filter(line -> SEEN.add(line));
@@ -61,10 +64,16 @@ class StaticStateRetryTest {
                 case "sequential" -> lines.filter(SEEN::add).sequential();
                 case "effect" -> lines.map(Distinct::sendOnce);
                 case "emptied" -> lines.filter(EMPTIED::add);
+                case "reset" -> lines.filter(Distinct::isOfFirstFour);
                 case "cache" -> lines.map(line -> CACHE.computeIfAbsent(line, String::strip));
                 default -> lines.filter(captured::add);
             };
             kept.map(Distinct::failFirstAttempt).write(Text.values(args.get(2)).asFile());
+        }
+
+        private static boolean isOfFirstFour(String line) {
+            previous = previous.plusDays(1);
+            return previous.isBefore(LocalDate.MIN.plusDays(5));
         }
 
         private static String sendOnce(String line) throws IOException {
@@ -102,7 +111,7 @@ class StaticStateRetryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"captured", "emptied", "cache"})
+    @ValueSource(strings = {"captured", "emptied", "reset", "cache"})
     void otherStateLetsATaskRunAgain(String state, MiniCluster cluster) throws Exception {
         cluster.run(job(state));
         assertEquals(lines(state), Files.readString(directory.resolve("out")));

@@ -228,7 +228,7 @@ class TablesOfPeopleTest {
     record Numbered(long shop, long amount) {}
 
     @ParameterizedTest
-    @ValueSource(ints = {3, 5000})
+    @ValueSource(ints = {5, 5000})
     void totalsThatFitARecordAreRefused(int count) throws Exception {
         String rows = "shop,amount/" + "north,125/".repeat(count);
         var sales = Csv.rows("in", Sale.class);
@@ -241,6 +241,12 @@ class TablesOfPeopleTest {
                 count,
                 read(file, Csv.rows("in", Sale.class, CsvOptions.DEFAULT.withFooterLines(1)))
                         .size());
+    }
+
+    @Test
+    void aRecordReadsAFewRowsThatAddUpByChance() throws Exception {
+        Path file = file("a.csv", "shop,amount/north,120/south,231/east,351/");
+        assertEquals(3, read(file, Csv.rows("in", Sale.class)).size());
     }
 
     /** So a job that sets bad rows aside goes on. */

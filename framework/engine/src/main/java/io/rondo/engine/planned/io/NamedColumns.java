@@ -19,8 +19,11 @@ public interface NamedColumns {
      */
     Map<Integer, Ranges.Span> directoryValues(String uri);
 
-    /** Those of a file's directories that give the record a value, as text; empty if none does. Targets store its digest. */
-    String partitionOf(String uri);
+    /** A file's directories that are named after components, as {@code day=2025-04-07}, in the order of their names. */
+    List<String> directoriesOf(String uri);
+
+    /** Those of them that may give its rows a value, since it is not known to have the column itself. */
+    List<String> directoriesOf(InputFile file, FileSlice whole) throws IOException;
 
     /**
      * Whether a file has a column of its own for one of these components, which then counts in place of its directory. A file in

@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.job;
 
+import io.rondo.engine.data.codec.ImmutableTypes;
 import io.rondo.engine.planned.analysis.code.Members;
 import io.rondo.engine.planned.physical.PhysicalPlan;
 import io.rondo.engine.planned.stage.StateRule;
@@ -60,8 +61,8 @@ public final class StaticState {
         } else if ((value instanceof Collection<?> elements && elements.isEmpty())
                 || (value instanceof Map<?, ?> map && map.isEmpty())) {
             return Optional.of("empty");
-        } else if (value instanceof Number
-                || value instanceof Boolean
+        } else if (ImmutableTypes.isImmutable(value)
+                || value instanceof Number
                 || value instanceof AtomicBoolean
                 || value instanceof CharSequence) {
             return Optional.of("=" + value);

@@ -72,9 +72,9 @@ final class FileDigests {
         return storage instanceof BucketStorage || storage.scheme().equals("rondo");
     }
 
-    /** What a file's directories add to its rows. Equal bytes in another partition are other contents. */
-    static String partitionOf(Input<?, ?> input, String uri) {
-        return input.format() instanceof NamedColumns columns ? columns.partitionOf(uri) : "";
+    /** What a file's directories may add to its rows. */
+    static List<String> directoriesOf(Input<?, ?> input, String uri) {
+        return input.format() instanceof NamedColumns columns ? columns.directoriesOf(uri) : List.of();
     }
 
     /** In the order of the files; empty for one that the submitter cannot read, as its tasks may. */
@@ -131,7 +131,10 @@ final class FileDigests {
                     : Long.toHexString(length > HEAD_BYTES ? checksum(found) : ofHead(head));
             Form form = unpacked.isPresent() ? Form.PACKED : kept ? Form.KEPT : Form.READ;
             String key = HexFormat.of().toHexDigits(ofHead(unpacked.orElse(head)));
-            String partition = partitionOf(input, whole.uri());
+            // Equal bytes in another partition are other rows.
+            String partition = input.format() instanceof NamedColumns columns
+                    ? String.join("/", columns.directoriesOf(file, whole))
+                    : "";
             return new Digest(
                     new FileContents(partition.isEmpty() ? key : Memo.keyOf(key + partition), form, length, checksum),
                     input.format().decompresses() && unpacked.isEmpty() ? startsOf(whole.uri(), head) : List.of());

@@ -493,8 +493,8 @@ final class Increments {
             Map<String, String> originals = found.repeats(consumed);
             originals
                     .entrySet()
-                    .removeIf(pair -> !FileDigests.partitionOf(input, pair.getKey())
-                            .equals(FileDigests.partitionOf(input, pair.getValue())));
+                    .removeIf(pair -> !FileDigests.directoriesOf(input, pair.getKey())
+                            .equals(FileDigests.directoriesOf(input, pair.getValue())));
             return originals;
         }
 

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -125,15 +126,18 @@ final class KnownFiles {
      */
     private List<List<Match>> matches(int output, int input, List<Found> files, boolean whole) {
         digests.of(input(input), files);
-        Set<String> keys = files.stream()
-                .flatMap(file -> Stream.concat(
-                        digests.of(input(input), file).map(FileContents::key).stream(),
-                        startsOf(input, file, whole).map(Start::key)))
+        Set<String> ofContents = files.stream()
+                .flatMap(file -> digests.of(input(input), file).stream())
+                .map(FileContents::key)
                 .collect(Collectors.toSet());
+        Set<String> keys = new HashSet<>(ofContents);
+        files.stream().flatMap(file -> startsOf(input, file, whole)).forEach(start -> keys.add(start.key()));
         Memo.Recollection recalled = keys.isEmpty() ? Memo.Recollection.NONE : memories.recall(output, keys, whole);
-        if (recalled.holder().isPresent() && plan.runId().isEmpty()) {
-            throw RondoException.user(
-                    ErrorCode.OUTPUT_RESERVED, recalled.holder().get());
+        // A running load of another file may share a start that is only a header.
+        Optional<String> holder = recalled.holder()
+                .flatMap(any -> memories.recall(output, ofContents, whole).holder());
+        if (holder.isPresent() && plan.runId().isEmpty()) {
+            throw RondoException.user(ErrorCode.OUTPUT_RESERVED, holder.get());
         }
         Map<String, List<Match>> byKey = new HashMap<>();
         for (Recalled found : recalled.found()) {
@@ -146,18 +150,20 @@ final class KnownFiles {
                                 Delivery.of(found.memo())));
             }
         }
-        return files.stream()
-                .map(file -> Stream.concat(
-                                digests.of(input(input), file).stream()
-                                        .flatMap(own -> byKey.getOrDefault(own.key(), List.of()).stream()
-                                                .filter(match -> own.mayEqual(match.earlier.contents()))),
-                                startsOf(input, file, whole)
-                                        .filter(start -> byKey.containsKey(start.key()))
-                                        // A header or a title is no evidence.
-                                        .filter(start -> hasRows(input(input), file, start.length()))
-                                        .flatMap(start -> byKey.get(start.key()).stream()))
-                        .toList())
-                .toList();
+        return files.stream().map(file -> matchesOf(input, file, whole, byKey)).toList();
+    }
+
+    private List<Match> matchesOf(int input, Found file, boolean whole, Map<String, List<Match>> byKey) {
+        List<Match> matches = new ArrayList<>();
+        digests.of(input(input), file)
+                .ifPresent(own -> byKey.getOrDefault(own.key(), List.of()).stream()
+                        .filter(match -> own.mayEqual(match.earlier.contents()))
+                        .forEach(matches::add));
+        startsOf(input, file, whole && matches.isEmpty())
+                .filter(start -> byKey.containsKey(start.key()))
+                .filter(start -> hasRows(input(input), file, start.length())) // a header or a title is no evidence
+                .forEach(start -> matches.addAll(byKey.get(start.key())));
+        return matches;
     }
 
     private Stream<Start> startsOf(int input, Found file, boolean wanted) {

@@ -159,7 +159,8 @@ final class CsvBatches implements SliceBatches {
                 rows.add(0, row);
             }
         }
-        Optional<Totals> totals = Totals.among(end, dialect.options(), dialect.numbers());
+        Optional<Totals> totals = Totals.among(
+                end, dialect.options(), dialect.numbers(), !Sampled.class.isAssignableFrom(type.javaClass()));
         if (totals.isPresent()
                 && passesAsData(rows.get(end.lastIndexOf(totals.get().cells())))
                 && addFile(totals.get())) {

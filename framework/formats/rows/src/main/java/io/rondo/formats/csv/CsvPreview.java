@@ -156,7 +156,11 @@ public record CsvPreview(
                             + " is the header, use -D rondo.csv=skip=" + (last - 1)
                             + ". If it is a row, use -D rondo.csv=subheader=0"));
         } else if (complete) {
-            Totals.among(rows.subList(Math.max(0, rows.size() - 2 * Totals.LAST_ROWS), rows.size()), options, numbers)
+            Totals.among(
+                            rows.subList(Math.max(0, rows.size() - 2 * Totals.LAST_ROWS), rows.size()),
+                            options,
+                            numbers,
+                            false)
                     .filter(totals -> IntStream.range(0, rows.size())
                             .allMatch(row -> totals.add(rows.get(row), lines.applyAsLong(row))))
                     .flatMap(totals -> totals.problem(options))

@@ -30,6 +30,10 @@ public final class Totals {
     /** The points that rule out chance. 1, 2 and 3 have none, and 10, 20, 30 and 60 have two. */
     private static final int ENOUGH = 3;
 
+    /** For a row that nothing else sets apart, and that a program's record reads. One of thousands of small files adds up by chance. */
+    private static final int ENOUGH_FOR_RECORD = 6;
+
+    private final boolean ofRecord;
     private final List<String> last;
     private final NumberStyle style;
     private final List<Sum> sums;
@@ -109,19 +113,25 @@ public final class Totals {
         }
     }
 
-    private Totals(List<String> last, NumberStyle style) {
+    private Totals(List<String> last, NumberStyle style, boolean ofRecord) {
+        this.ofRecord = ofRecord;
         this.last = last;
         this.style = style;
         sums = last.stream().map(Sum::new).toList();
     }
 
-    /** @param end the table's last rows. Empty if none of them can hold totals, or the options say that they are data. */
-    public static Optional<Totals> among(List<List<String>> end, CsvOptions options, NumberStyle style) {
+    /**
+     * Empty if none of a table's last rows can hold totals, or the options say that they are data.
+     *
+     * @param ofRecord whether a program has declared the types
+     */
+    public static Optional<Totals> among(
+            List<List<String>> end, CsvOptions options, NumberStyle style, boolean ofRecord) {
         List<List<String>> left = new ArrayList<>(end);
         left.removeIf(row -> isRemark(row, style));
         return left.isEmpty() || options.isOn(CsvOption.KEEP_TOTALS)
                 ? Optional.empty()
-                : Optional.of(new Totals(left.get(left.size() - 1), style))
+                : Optional.of(new Totals(left.get(left.size() - 1), style, ofRecord))
                         .filter(totals -> totals.sums.stream().anyMatch(sum -> sum.total != null));
     }
 
@@ -214,7 +224,8 @@ public final class Totals {
         return points.stream().anyMatch(each -> each >= 0)
                 && (apart > 0 || !doubles)
                 && (sums.get(first).isLabel()
-                        || apart + points.stream().mapToLong(each -> each).sum() >= ENOUGH);
+                        || apart + points.stream().mapToLong(each -> each).sum()
+                                >= (ofRecord && apart == 0 ? ENOUGH_FOR_RECORD : ENOUGH));
     }
 
     /** A clause on the totals, if the rows have ended with them. */

@@ -12,11 +12,12 @@ import io.rondo.engine.recorded.reject.RejectingFormat;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 
 /**
  * A format whose values are records and whose keys are positions. It reports bad data as {@link WatchedFile} does.
@@ -65,11 +66,27 @@ public abstract class RowInput<R> implements InputFormat<Long, R>, RejectingForm
     }
 
     @Override
-    public final String partitionOf(String uri) {
-        return DirectoryColumns.of(uri).entrySet().stream()
-                .filter(column -> type.fieldOf(column.getKey()) >= 0)
-                .map(column -> column.getKey() + "=" + column.getValue())
-                .collect(Collectors.joining("/"));
+    public final List<String> directoriesOf(String uri) {
+        return List.copyOf(directories(uri).keySet());
+    }
+
+    @Override
+    public final List<String> directoriesOf(InputFile file, FileSlice whole) throws IOException {
+        List<String> lacking = new ArrayList<>();
+        for (var directory : directories(whole.uri()).entrySet()) {
+            if (goesByPosition() || !hasOwnColumn(file, whole, Set.of(directory.getValue()))) {
+                lacking.add(directory.getKey());
+            }
+        }
+        return lacking;
+    }
+
+    /** Each with the position of its component. */
+    private Map<String, Integer> directories(String uri) {
+        Map<String, Integer> fields = new TreeMap<>();
+        DirectoryColumns.of(uri).forEach((column, text) -> fields.put(column + "=" + text, type.fieldOf(column)));
+        fields.values().removeIf(field -> field < 0);
+        return fields;
     }
 
     @Override

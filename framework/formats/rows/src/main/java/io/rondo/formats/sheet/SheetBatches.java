@@ -171,8 +171,11 @@ final class SheetBatches implements SliceBatches {
     }
 
     private void refuseTotals() throws IOException {
-        Optional<Totals> totals =
-                Totals.among(end.stream().map(SheetRow::texts).toList(), options.given(), NumberStyle.POINT);
+        Optional<Totals> totals = Totals.among(
+                end.stream().map(SheetRow::texts).toList(),
+                options.given(),
+                NumberStyle.POINT,
+                !Sampled.class.isAssignableFrom(type.javaClass()));
         if (totals.isPresent()
                 && end.stream().anyMatch(row -> row.texts().equals(totals.get().cells()) && passesAsData(row))) {
             try (var all = new DataRows(tables.get(current), options, note -> {})) {
