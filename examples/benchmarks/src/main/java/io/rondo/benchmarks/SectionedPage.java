@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A Markdown file in which a benchmark has a section, lines in its group's table or, without figures, an item of a list. */
+/** A Markdown file in which a benchmark has a section, or lines in its group's table. */
 final class SectionedPage {
     private final Path file;
 
@@ -36,8 +36,7 @@ final class SectionedPage {
 
     /** Replaces what {@code old} captures, or else what {@code fresh} does. If neither matches, begins a group with {@code opening}. */
     private void put(String name, String own, String old, String fresh, String opening) throws IOException {
-        String item = "(?m)^- " + Pattern.quote(anchor(name)) + ".*\n";
-        String page = text().replaceFirst(item, "").strip() + "\n\n";
+        String page = text().strip() + "\n\n";
         Matcher place = Pattern.compile(old).matcher(page);
         String changed =
                 place.find() || place.usePattern(Pattern.compile(fresh)).find(0)
