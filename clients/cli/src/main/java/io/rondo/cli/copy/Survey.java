@@ -125,7 +125,9 @@ public final class Survey {
                 (given.has("compare") ? "Cannot read " : "Cannot write ")
                         + survey.target.map(Object::toString).orElse(given.to()),
                 () -> survey.transfers(tables));
-        boolean isIdle = isEmpty || transfers.stream().anyMatch(survey::lacksTypes);
+        // A run id needs a target that keeps it.
+        boolean hasId = !settings.getOrDefault(SettingKey.RUN_ID.key(), "").isEmpty();
+        boolean isIdle = isEmpty || (!hasId && transfers.stream().anyMatch(survey::lacksTypes));
         notes.forEach(note -> source.tell(note, survey::isTyped));
         orRefuse("input-unreadable", unreadable, () -> survey.noticesOfSource(transfers))
                 .forEach(Warnings::notice);
