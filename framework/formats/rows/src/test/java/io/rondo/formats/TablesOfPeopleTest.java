@@ -249,6 +249,12 @@ class TablesOfPeopleTest {
         assertEquals(3, read(file, Csv.rows("in", Sale.class)).size());
     }
 
+    @Test
+    void aLargeNumberThatComesAgainIsNoTotal() throws Exception {
+        Path file = file("a.csv", "shop,amount/north,9007199254740993/south,1/east,1/west,9007199254740993/");
+        assertEquals(4, read(file, Csv.rows("in", Sale.class)).size());
+    }
+
     /** So a job that sets bad rows aside goes on. */
     @ParameterizedTest
     @ValueSource(strings = {"Total", ""})

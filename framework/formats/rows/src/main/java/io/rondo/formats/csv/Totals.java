@@ -108,6 +108,8 @@ public final class Totals {
                 return -1;
             } else if (addends == 2 && Math.abs(2 * size - 3 * largest) <= 1e-9 * size) { // it counts on
                 return 0;
+            } else if (size == largest) { // values repeat, so its digits say nothing
+                return 0;
             }
             return total.stripTrailingZeros().precision() - (exact ? 0 : 1) + (size > largest ? addends - 2 : 0);
         }
