@@ -113,7 +113,8 @@ class WarmCommandsTest {
 
     private static String run(boolean warm, String home, String script) throws Exception {
         Path said = top.resolve("said");
-        ProcessBuilder builder = new ProcessBuilder("bash", "-c", COMMANDS + script)
+        // A build in the background ignores SIGINT, and its children would inherit that.
+        ProcessBuilder builder = new ProcessBuilder("env", "--default-signal=INT", "bash", "-c", COMMANDS + script)
                 .redirectInput(Path.of("/dev/null").toFile())
                 .redirectOutput(said.toFile())
                 .redirectErrorStream(true);
