@@ -31,6 +31,9 @@ public enum Compact {
     /** In place of the number of a value that has none: a long decimal, or a time with nanoseconds. */
     public static final long UNFIT = Long.MIN_VALUE;
 
+    /** A reader gives a longer text as a string, since a small heap has no room for a copy in the column as well. */
+    public static final int MAX_TEXT = 1 << 20;
+
     static final int SCALE_BITS = 8;
     private static final int MAX_SCALE = (1 << SCALE_BITS) - 1;
     private static final int MAX_DIGITS = 16;
@@ -188,6 +191,8 @@ public enum Compact {
     long exactNumber(Object value, ByteOutput texts) {
         if (this != TEXT) {
             return number(value);
+        } else if (((String) value).length() > MAX_TEXT) {
+            return UNFIT;
         }
         int start = texts.position;
         long span = append((String) value, texts);

@@ -24,6 +24,8 @@ import java.util.stream.IntStream;
  * the number of fields and the character set are checked as the rows are found, and the fields column by column.
  */
 final class CsvBatches implements SliceBatches {
+    private static final int CELL_BYTES = 1 << 10;
+
     private final InputFile file;
     private final FileSlice slice;
     private final RowType<?> type;
@@ -219,12 +221,13 @@ final class CsvBatches implements SliceBatches {
                 .allMatch(row -> totals.add(cells(row), scanner.line(row)));
     }
 
+    /** Only the beginning of a long text, which tells as much about totals and takes no room. */
     private List<String> cells(int row) {
         var field = new CsvField(dialect.syntax());
         List<String> cells = new ArrayList<>();
         for (int i = 0; scanner.fault(row) == null && i < scanner.fields(row); i++) {
             field.set(text.bytes(), scanner.start(row, i), scanner.end(row, i), true);
-            cells.add(source.charset().decode(field.bytes, field.start, field.end));
+            cells.add(source.charset().decode(field.bytes, field.start, Math.min(field.end, field.start + CELL_BYTES)));
         }
         return cells;
     }

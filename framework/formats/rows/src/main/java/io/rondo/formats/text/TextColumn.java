@@ -119,7 +119,7 @@ public final class TextColumn {
 
     /** Sets a row to the value of a text. Throws {@link BadValue} if it has none. */
     public void set(int row, byte[] bytes, int start, int end) {
-        if (column.compact == Compact.TEXT) {
+        if (column.compact == Compact.TEXT && end - start <= Compact.MAX_TEXT) {
             int first = column.packed.position;
             column.packed.write(bytes, start, end - start);
             column.setNumber(row, Column.span(first, column.packed.position));
