@@ -52,6 +52,15 @@ class CsvTest {
     }
 
     @Test
+    void aVeryLongFieldLeavesTheOtherTextsOfItsBatchWhole() throws IOException {
+        List<Note> notes = IntStream.range(0, 200_000)
+                .mapToObj(id -> new Note(id, id % 7 == 0 ? null : id == 150_500 ? "ë".repeat(2 << 20) : "note " + id))
+                .toList();
+        assertTrue(
+                notes.equals(MemoryFile.of(Csv.rows("out"), Note.class, notes).rows(NOTES)));
+    }
+
+    @Test
     void malformedRowsAreRefused() {
         MemoryFile.text("id,text\n1,\"a\n").assertRefused(MULTILINE, "line 2: a quote is open until the end");
         MemoryFile.text("id,text\n1,\"a\"b\n").assertRefused(NOTES, "line 2: its quotes are wrong");
