@@ -23,7 +23,7 @@ final class SectionedPage {
     void putSection(String group, String name, String body) throws IOException {
         String old = "(?ms)^(### " + Pattern.quote(name) + "\n.*?)(?=^#+ |\\z)";
         String endOfGroup = "(?ms)^## " + Pattern.quote(group) + "\n.*?()(?=^## |\\z)";
-        put(name, "### " + name + "\n\n" + body.strip() + "\n\n", old, endOfGroup, "## " + group + "\n\n");
+        put("### " + name + "\n\n" + body.strip() + "\n\n", old, endOfGroup, "## " + group + "\n\n");
     }
 
     /** Replaces a benchmark's lines, or adds them to its group's table. They get a first column, for the caption. */
@@ -31,11 +31,11 @@ final class SectionedPage {
         String own = "| " + anchor(name) + caption.strip().replace('\n', ' ') + " " + lines.replace("\n|", "\n| |");
         String old = "(?m)^(\\| " + Pattern.quote(anchor(name)) + ".*\n(?:\\| \\|.*\n)*)";
         String endOfTable = "(?m)^## " + Pattern.quote(group) + "\n(?:(?![#|]).*\n)*(?:\\|.*\n)+()";
-        put(name, own, old, endOfTable, "## " + group + "\n\n| Benchmark " + header.replace("\n|", "\n|---|"));
+        put(own, old, endOfTable, "## " + group + "\n\n| Benchmark " + header.replace("\n|", "\n|---|"));
     }
 
     /** Replaces what {@code old} captures, or else what {@code fresh} does. If neither matches, begins a group with {@code opening}. */
-    private void put(String name, String own, String old, String fresh, String opening) throws IOException {
+    private void put(String own, String old, String fresh, String opening) throws IOException {
         String page = text().strip() + "\n\n";
         Matcher place = Pattern.compile(old).matcher(page);
         String changed =
