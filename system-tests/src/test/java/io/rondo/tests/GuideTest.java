@@ -90,7 +90,7 @@ class GuideTest {
     @Test
     void theGuidesJobsWriteWhatThePageShows() throws Exception {
         List<MatchResult> sessions = SESSION.matcher(guide).results().toList();
-        assertEquals(3, sessions.size());
+        assertEquals(4, sessions.size());
         for (MatchResult session : sessions) {
             Stream<String> lines = run(session.group(1), session.group(2)).lines();
             assertEquals(
