@@ -16,7 +16,7 @@
   <description>Measures Rondo side by side with other systems.</description>
 
   <properties>
-    <maven.compiler.release>25</maven.compiler.release>
+    <!-- It keeps the parent's maven.compiler.release, since Hadoop's JVM loads some of its classes. -->
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
