@@ -194,15 +194,16 @@ class DocumentsTest {
         return page.endsWith("CHANGELOG.md");
     }
 
-    /** The guide's pages build on each other's programs, which {@link GuideTest} compiles. */
+    /** The README and the guide's pages build on the guide's programs, which {@link GuideTest} compiles. */
     private static boolean isOfTheGuide(Path page, String name) {
-        if (!page.getParent().endsWith("docs/guide")) {
+        Path guide = TestSources.root().resolve("docs/guide");
+        if (!page.startsWith(guide) && !page.equals(TestSources.root().resolve("README.md"))) {
             return false;
         }
         Pattern inProgram =
                 Pattern.compile("\\.java`:\n\n```java[^`]*\\b" + Pattern.quote(name.replace(".java", "")) + "\\b");
         return DOCUMENTS.entrySet().stream()
-                .anyMatch(other -> other.getKey().startsWith(page.getParent())
+                .anyMatch(other -> other.getKey().startsWith(guide)
                         && inProgram.matcher(other.getValue()).find());
     }
 

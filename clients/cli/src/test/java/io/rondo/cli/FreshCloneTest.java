@@ -184,7 +184,8 @@ class FreshCloneTest {
         Path project = directory.resolve("my first-job");
         assertTrue(Files.readString(project.resolve("out/part-r-00000")).contains("WordCount`,\t"));
 
-        String tests = succeed(clone, commands.get(2) + " -B");
+        // Maven would warn if a mirror refuses its list of prefixes.
+        String tests = succeed(clone, commands.get(2) + " -B -Daether.remoteRepositoryFilter.prefixes=false");
         assertTrue(tests.contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0"), tests);
         String others = tests.replaceAll("\u001b\\[[0-9;]*m", "").replaceAll("(?m)^\\[INFO].*$", "");
         assertEquals(

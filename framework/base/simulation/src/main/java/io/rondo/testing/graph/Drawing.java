@@ -391,6 +391,9 @@ final class Drawing {
 
     /** Of records that are not sorted any may stay, so these are only counted. */
     private Step limit(Step rows) {
+        if (keepsSortsOrder(rows)) { // a limit after two sorts in a row is refused
+            return limit(step(Kind.RECORDS, rows));
+        }
         boolean sorted = !oneIn(4) || mayLoseOrder(rows);
         Step input =
                 sorted ? sort(new Step(Kind.SORTED_BY, keyBy(key(rows), rows)), code(Role.TOTAL_ORDER, rows)) : rows;
@@ -398,6 +401,12 @@ final class Drawing {
         limit.n = pick(List.of(0, 1, 4, 30, 30, 1_100, 1_100));
         add(limit);
         return sorted ? limit : aggregateOfAll(limit, List.of(new Measure(Statistic.COUNT, Catalogue.DIGEST)));
+    }
+
+    private static boolean keepsSortsOrder(Step step) {
+        return step.kind == Kind.SORTED
+                || step.kind == Kind.SORTED_BY
+                || (IN_TURN.contains(step.kind) && step.input != null && keepsSortsOrder(step.input));
     }
 
     /** A limit is refused if a step has thrown away the order of an earlier sort. */
