@@ -216,7 +216,7 @@ final class WorkerAttempt implements AttemptHost {
 
     @Override
     public void running(Driver driver) {
-        pass.works();
+        pass.works(memory);
         attempt.probe().ifPresent(probe -> probe.countRows(new StepRows(graph, stage), driver));
     }
 

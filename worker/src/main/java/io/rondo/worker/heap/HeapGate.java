@@ -133,6 +133,9 @@ public final class HeapGate {
         for (int i = 0; i < passes.size(); i++) {
             Pass pass = passes.get(i);
             pass.waitsForOthers = pass.fetching && now - pass.fetchingSince >= WAITING_NANOS;
+            if (pass.share != null) {
+                pass.stage.buffers = Math.max(pass.stage.buffers, pass.share.buffers());
+            }
             awaitsEviction |= pass.evicted && !pass.abandoned && now - pass.evictedAt < LEAVING_NANOS;
         }
         boolean isFirst = true;
@@ -185,9 +188,12 @@ public final class HeapGate {
         return most;
     }
 
-    /** A writer fills its buffer slowly, so the heap shows that need too late. The account knows it beforehand. */
+    /**
+     * A writer fills its buffer slowly, so the heap shows that need too late. The account knows it beforehand, and the stage remembers
+     * it while its tasks commit and hold no buffer.
+     */
     private int mostTasks(Pass next) {
-        return Math.max(limit.trusted(), Math.min(limit.proven(), next.account.tasksThatFit()));
+        return Math.max(limit.trusted(), Math.min(limit.proven(), next.account.tasksThatFit(next.stage.buffers)));
     }
 
     private void watch() {
@@ -249,7 +255,7 @@ public final class HeapGate {
         for (Pass pass : passes) {
             int cores = pass.asksForCores ? pass.tenant.lentCores() : 0;
             wanted += cores > 0 ? cores + 2 : 1;
-            if (pass.runs() && pass.working) {
+            if (pass.runs() && pass.share != null) {
                 running += pass.threads();
                 needsProof |= pass.copiesInstances && cores > 0;
                 account = pass.account;
@@ -332,8 +338,10 @@ public final class HeapGate {
         private final StageLimit stage;
         private final WorkerMemory account;
 
+        /** Null until the attempt works. */
+        private WorkerMemory.Share share;
+
         private boolean admitted;
-        private boolean working;
         private boolean fetching;
         private boolean waitsForOthers;
         private boolean copiesInstances;
@@ -411,10 +419,10 @@ public final class HeapGate {
             return Math.min(cores, tenant.lentCores());
         }
 
-        /** Says that the attempt has its operators, and begins to take memory. */
-        public void works() {
+        /** Says that the attempt has its operators, and begins to take memory from this share. */
+        public void works(WorkerMemory.Share memory) {
             synchronized (HeapGate.this) {
-                working = true;
+                share = memory;
             }
         }
 

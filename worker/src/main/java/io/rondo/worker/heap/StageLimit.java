@@ -8,6 +8,9 @@ public final class StageLimit {
     /** Whether an attempt has run out of memory. The same monitor guards it. */
     boolean starved;
 
+    /** The most bytes that an attempt's buffers have needed. The same monitor guards it. */
+    long buffers;
+
     /** @param threads the most that may run while an attempt of the stage does, its own included */
     public StageLimit(int threads) {
         this.threads = threads;

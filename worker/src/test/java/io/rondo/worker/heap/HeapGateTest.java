@@ -68,6 +68,7 @@ class HeapGateTest {
     private final class Attempt implements HeapGate.Tenant {
         final long bytesPerThread;
         final HeapGate.Pass pass;
+        WorkerMemory.Share share;
         int idleCores;
         int lentThreads;
         long steps;
@@ -90,8 +91,9 @@ class HeapGateTest {
         void work() {
             if (!working && pass.isAdmitted()) {
                 working = true;
-                account.open().need(buffer);
-                pass.works();
+                share = account.open();
+                share.need(buffer);
+                pass.works(share);
             }
             if (working) {
                 int cores = pass.lentCores();
@@ -186,6 +188,29 @@ class HeapGateTest {
         tasks(12, 1).forEach(task -> task.buffer = 40 * MIB);
         run(10, 0);
         assertEquals(2, admitted());
+    }
+
+    @Test
+    void buffersStillCountWhileTheirTasksCommit() {
+        List<Attempt> writers = tasks(12, 1);
+        writers.forEach(task -> task.buffer = 40 * MIB);
+        run(1, 0);
+        writers.subList(0, 2).forEach(task -> task.share.releaseNeeded(task.buffer));
+        run(1, 0);
+        assertEquals(2, admitted());
+    }
+
+    @Test
+    void theBuffersOfOneStageKeepAnotherOutOnlyWhileTheyAreHeld() {
+        Attempt writer = new Attempt(1, new StageLimit(Integer.MAX_VALUE));
+        writer.buffer = 40 * MIB;
+        tasks(12, 1);
+        run(1, 0);
+        assertEquals(2, admitted());
+        writer.share.close();
+        writer.end();
+        run(3, 0);
+        assertEquals(12, admitted());
     }
 
     @Test

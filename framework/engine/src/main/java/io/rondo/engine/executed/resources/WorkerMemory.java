@@ -84,9 +84,10 @@ public final class WorkerMemory {
         return used - needed + pinned;
     }
 
-    /** How many attempts the account could hold if each needed as much as the present ones do. */
-    public synchronized int tasksThatFit() {
-        return needed == 0 ? Integer.MAX_VALUE : (int) Math.min(Integer.MAX_VALUE, total * needy / needed);
+    /** How many attempts the account could hold if each needed as much as the present ones do, and at least these bytes. */
+    public synchronized int tasksThatFit(long leastBytes) {
+        long each = Math.max(leastBytes, needed / Math.max(1, needy));
+        return each == 0 ? Integer.MAX_VALUE : (int) Math.min(Integer.MAX_VALUE, total / each);
     }
 
     /** The share of the map outputs that stay in memory after their attempts. It has no guarantee. */
@@ -188,6 +189,13 @@ public final class WorkerMemory {
                     addBuffers(-bytes);
                     release(bytes);
                 }
+            }
+        }
+
+        /** The bytes of such buffers that it holds now. */
+        public long buffers() {
+            synchronized (WorkerMemory.this) {
+                return buffers;
             }
         }
 
