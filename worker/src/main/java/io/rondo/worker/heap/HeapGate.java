@@ -143,7 +143,8 @@ public final class HeapGate {
             Pass next = passes.get(i);
             if (!next.admitted) {
                 int others = tasksBeside(next);
-                next.admitted = others == 0 || (isFirst && others < Math.min(mostTasks(next), mostBeside(next)));
+                next.admitted = others == 0
+                        || (isFirst && others < Math.min(mostTasks(next), mostBeside(next)) && stageHasRoom(next));
                 isFirst &= next.admitted;
                 if (next.admitted) {
                     next.began = now;
@@ -188,12 +189,19 @@ public final class HeapGate {
         return most;
     }
 
-    /**
-     * A writer fills its buffer slowly, so the heap shows that need too late. The account knows it beforehand, and the stage remembers
-     * it while its tasks commit and hold no buffer.
-     */
+    /** A writer fills its buffer slowly, so the heap shows that need too late. The account knows it beforehand. */
     private int mostTasks(Pass next) {
-        return Math.max(limit.trusted(), Math.min(limit.proven(), next.account.tasksThatFit(next.stage.buffers)));
+        return Math.max(limit.trusted(), Math.min(limit.proven(), next.account.tasksThatFit()));
+    }
+
+    /** The account sees no buffer while a task starts or commits, so each task of a stage counts with the most that one has needed. */
+    private boolean stageHasRoom(Pass next) {
+        int tasks = 0;
+        for (int i = 0; i < passes.size(); i++) {
+            tasks += passes.get(i).stage == next.stage && passes.get(i).runs() ? 1 : 0;
+        }
+        long buffers = next.stage.buffers;
+        return tasks < limit.trusted() || (buffers >= 0 && (tasks + 1) * buffers <= next.account.total());
     }
 
     private void watch() {

@@ -8,8 +8,8 @@ public final class StageLimit {
     /** Whether an attempt has run out of memory. The same monitor guards it. */
     boolean starved;
 
-    /** The most bytes that an attempt's buffers have needed. The same monitor guards it. */
-    long buffers;
+    /** The most bytes that an attempt's buffers have needed, or -1 until one has worked. The same monitor guards it. */
+    long buffers = -1;
 
     /** @param threads the most that may run while an attempt of the stage does, its own included */
     public StageLimit(int threads) {

@@ -214,6 +214,33 @@ class HeapGateTest {
     }
 
     @Test
+    void writersOfTheNextStageDoNotJoinOnTheProofOfTheFirst() {
+        List<Attempt> light = tasks(10, 1);
+        StageLimit writers = new StageLimit(Integer.MAX_VALUE);
+        IntStream.range(0, 10).forEach(task -> new Attempt(1, writers).buffer = 40 * MIB);
+        while (admitted() < light.size()) {
+            run(0.05, 0);
+        }
+        light.forEach(Attempt::end);
+        run(3, 0);
+        assertEquals(2, admitted());
+    }
+
+    @Test
+    void tasksWithoutBuffersKeepNoWriterOut() {
+        StageLimit writers = new StageLimit(Integer.MAX_VALUE);
+        Attempt first = new Attempt(1, writers);
+        first.buffer = 40 * MIB;
+        run(0.2, 0);
+        first.share.close();
+        first.end();
+        tasks(10, 1);
+        Attempt second = new Attempt(1, writers);
+        run(3, 0);
+        assertTrue(second.pass.isAdmitted());
+    }
+
+    @Test
     void whatOneStageHasProvenDoesNotHoldForTheNext() {
         List<Attempt> light = tasks(20, 1);
         run(3, 0);

@@ -67,6 +67,11 @@ public final class WorkerMemory {
         this.free = bytes - guarantee * vacant;
     }
 
+    /** In bytes, for all slots together. */
+    public long total() {
+        return total;
+    }
+
     /** An equal part for each slot, in bytes. Buffers that every attempt needs are sized by it. */
     public long equalShare() {
         return share;
@@ -84,10 +89,9 @@ public final class WorkerMemory {
         return used - needed + pinned;
     }
 
-    /** How many attempts the account could hold if each needed as much as the present ones do, and at least these bytes. */
-    public synchronized int tasksThatFit(long leastBytes) {
-        long each = Math.max(leastBytes, needed / Math.max(1, needy));
-        return each == 0 ? Integer.MAX_VALUE : (int) Math.min(Integer.MAX_VALUE, total / each);
+    /** How many attempts the account could hold if each needed as much as the present ones do. */
+    public synchronized int tasksThatFit() {
+        return needed == 0 ? Integer.MAX_VALUE : (int) Math.min(Integer.MAX_VALUE, total * needy / needed);
     }
 
     /** The share of the map outputs that stay in memory after their attempts. It has no guarantee. */
