@@ -12,7 +12,7 @@ import org.apache.zookeeper.client.ZKClientConfig;
  * A client whose {@link #close} returns when the session has ended. ZooKeeper's own also waits for a thread that sleeps
  * 100 ms after it has closed the socket, which would noticeably delay a small embedded job.
  *
- * <p>It waits no longer than a session lasts. If the session expires at that moment, ZooKeeper may wait for ever for the
+ * <p>It waits no longer than a session lasts. After a session has expired, ZooKeeper may wait for ever for the
  * answer to its last request, while Curator holds the lock that every other call needs.
  */
 @SuppressWarnings("try") // the inherited close throws InterruptedException
