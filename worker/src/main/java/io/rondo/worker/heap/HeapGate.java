@@ -143,8 +143,8 @@ public final class HeapGate {
             Pass next = passes.get(i);
             if (!next.admitted) {
                 int others = tasksBeside(next);
-                next.admitted = others == 0
-                        || (isFirst && others < Math.min(mostTasks(next), mostBeside(next)) && stageHasRoom(next));
+                boolean fits = others < limit.trusted() || (others < limit.proven() && buffersFit(next));
+                next.admitted = others == 0 || (isFirst && fits && others < mostBeside(next));
                 isFirst &= next.admitted;
                 if (next.admitted) {
                     next.began = now;
@@ -189,19 +189,19 @@ public final class HeapGate {
         return most;
     }
 
-    /** A writer fills its buffer slowly, so the heap shows that need too late. The account knows it beforehand. */
-    private int mostTasks(Pass next) {
-        return Math.max(limit.trusted(), Math.min(limit.proven(), next.account.tasksThatFit()));
-    }
-
-    /** The account sees no buffer while a task starts or commits, so each task of a stage counts with the most that one has needed. */
-    private boolean stageHasRoom(Pass next) {
-        int tasks = 0;
+    /**
+     * A writer fills its buffer slowly, so the heap shows that need too late. The account knows it sooner, but not while a task starts
+     * or commits. So each task counts with the most that one of its stage has needed, or with an equal share until one has worked.
+     */
+    private boolean buffersFit(Pass next) {
+        long bytes = 0;
         for (int i = 0; i < passes.size(); i++) {
-            tasks += passes.get(i).stage == next.stage && passes.get(i).runs() ? 1 : 0;
+            Pass pass = passes.get(i);
+            if (pass == next || (pass.runs() && pass.account == next.account)) {
+                bytes += pass.stage.buffers < 0 ? pass.account.equalShare() : pass.stage.buffers;
+            }
         }
-        long buffers = next.stage.buffers;
-        return tasks < limit.trusted() || (buffers >= 0 && (tasks + 1) * buffers <= next.account.total());
+        return bytes <= next.account.total();
     }
 
     private void watch() {
@@ -431,6 +431,10 @@ public final class HeapGate {
         public void works(WorkerMemory.Share memory) {
             synchronized (HeapGate.this) {
                 share = memory;
+                if (stage.buffers < 0) {
+                    stage.buffers = 0;
+                    limit.forget(); // what was proven while the stage waited was proven by others
+                }
             }
         }
 

@@ -75,6 +75,7 @@ class HeapGateTest {
         long stepsPerLook = 1_000;
         long buffer;
         boolean working;
+        boolean reserved;
         boolean evicted;
         boolean abandoned;
 
@@ -92,8 +93,10 @@ class HeapGateTest {
             if (!working && pass.isAdmitted()) {
                 working = true;
                 share = account.open();
-                share.need(buffer);
                 pass.works(share);
+            } else if (working && !reserved) { // a writer takes its buffer with its first record
+                reserved = true;
+                share.need(buffer);
             }
             if (working) {
                 int cores = pass.lentCores();
@@ -147,6 +150,15 @@ class HeapGateTest {
                 .toList();
     }
 
+    /** The account has room for the buffers of two. */
+    private List<Attempt> writers(int count, StageLimit ofStage) {
+        List<Attempt> writers = IntStream.range(0, count)
+                .mapToObj(task -> new Attempt(1, ofStage))
+                .toList();
+        writers.forEach(writer -> writer.buffer = 40 * MIB);
+        return writers;
+    }
+
     /** @param paused the part of the time that the collector takes */
     private void run(double seconds, double paused) {
         for (long end = millis + (long) (seconds * 1000); millis < end; ) {
@@ -185,15 +197,14 @@ class HeapGateTest {
 
     @Test
     void buffersCountBeforeTheyAreFilled() {
-        tasks(12, 1).forEach(task -> task.buffer = 40 * MIB);
+        writers(12, stage);
         run(10, 0);
         assertEquals(2, admitted());
     }
 
     @Test
     void buffersStillCountWhileTheirTasksCommit() {
-        List<Attempt> writers = tasks(12, 1);
-        writers.forEach(task -> task.buffer = 40 * MIB);
+        List<Attempt> writers = writers(12, stage);
         run(1, 0);
         writers.subList(0, 2).forEach(task -> task.share.releaseNeeded(task.buffer));
         run(1, 0);
@@ -201,43 +212,41 @@ class HeapGateTest {
     }
 
     @Test
-    void theBuffersOfOneStageKeepAnotherOutOnlyWhileTheyAreHeld() {
-        Attempt writer = new Attempt(1, new StageLimit(Integer.MAX_VALUE));
-        writer.buffer = 40 * MIB;
-        tasks(12, 1);
+    void theBuffersOfAllStagesCountTogether() {
+        StageLimit other = new StageLimit(Integer.MAX_VALUE);
+        Attempt earlier = writers(1, other).get(0);
+        run(0.2, 0);
+        earlier.share.close();
+        earlier.end();
+        List<Attempt> committing = writers(2, stage);
+        writers(2, other);
+        run(1, 0);
+        committing.forEach(task -> task.share.releaseNeeded(task.buffer));
         run(1, 0);
         assertEquals(2, admitted());
-        writer.share.close();
-        writer.end();
+    }
+
+    @Test
+    void tasksWithoutBuffersAndWritersDoNotKeepEachOtherOut() {
+        StageLimit writing = new StageLimit(Integer.MAX_VALUE);
+        writers(1, writing);
+        tasks(12, 1);
+        List<Attempt> later = writers(2, writing);
         run(3, 0);
-        assertEquals(12, admitted());
+        assertEquals(14, admitted());
+        assertFalse(later.get(1).pass.isAdmitted());
     }
 
     @Test
     void writersOfTheNextStageDoNotJoinOnTheProofOfTheFirst() {
         List<Attempt> light = tasks(10, 1);
-        StageLimit writers = new StageLimit(Integer.MAX_VALUE);
-        IntStream.range(0, 10).forEach(task -> new Attempt(1, writers).buffer = 40 * MIB);
+        writers(10, new StageLimit(Integer.MAX_VALUE));
         while (admitted() < light.size()) {
             run(0.05, 0);
         }
         light.forEach(Attempt::end);
         run(3, 0);
         assertEquals(2, admitted());
-    }
-
-    @Test
-    void tasksWithoutBuffersKeepNoWriterOut() {
-        StageLimit writers = new StageLimit(Integer.MAX_VALUE);
-        Attempt first = new Attempt(1, writers);
-        first.buffer = 40 * MIB;
-        run(0.2, 0);
-        first.share.close();
-        first.end();
-        tasks(10, 1);
-        Attempt second = new Attempt(1, writers);
-        run(3, 0);
-        assertTrue(second.pass.isAdmitted());
     }
 
     @Test

@@ -48,10 +48,8 @@ public final class WorkerMemory {
     /** The guarantees that no open share has. */
     private int vacant;
 
-    /** The part of {@link #used} that was {@linkplain Share#need needed}, and the shares that have needed any. */
+    /** The part of {@link #used} that was {@linkplain Share#need needed}. */
     private long needed;
-
-    private int needy;
 
     private static final class Pin {
         long bytes;
@@ -87,11 +85,6 @@ public final class WorkerMemory {
     /** The bytes that are pinned or were granted. More attempts would share them, and not add to them. */
     public synchronized long granted() {
         return used - needed + pinned;
-    }
-
-    /** How many attempts the account could hold if each needed as much as the present ones do. */
-    public synchronized int tasksThatFit() {
-        return needed == 0 ? Integer.MAX_VALUE : (int) Math.min(Integer.MAX_VALUE, total * needy / needed);
     }
 
     /** The share of the map outputs that stay in memory after their attempts. It has no guarantee. */
@@ -204,7 +197,6 @@ public final class WorkerMemory {
         }
 
         private void addBuffers(long bytes) {
-            needy += Long.signum(buffers + bytes) - Long.signum(buffers);
             buffers += bytes;
             needed += bytes;
         }
