@@ -31,6 +31,15 @@ record RandomCall(Schema input, Schema other, Schema result, String needs, Strin
                 };
     }
 
+    /** Whether it sorts all records, and not only those of each group. */
+    boolean sorts() {
+        return source.contains(".sorted()") || source.contains("in.sortedBy");
+    }
+
+    boolean limits() {
+        return source.contains(".limit(");
+    }
+
     /** A class of this name that is a {@link CompiledCall}. The code is static, so that its classes are too. */
     String asClass(String name) {
         String keys = Character.isUpperCase(needs.charAt(0)) ? needs : "Object";

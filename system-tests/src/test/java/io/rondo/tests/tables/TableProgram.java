@@ -62,7 +62,14 @@ final class TableProgram {
         settings.put("rondo.reducers", dice.pick("1", "1", "2", "3"));
         settings.put("rondo.fold-buffer", dice.pick("4", "32", "1k", "0"));
         settings.put("rondo.broadcast-limit", dice.pick("0", "2k", "16m", "16m"));
-        settings.put("rondo.accept", "lost-order"); // a limit may follow two sorts, of which the second has no ties
+        if (nodes.stream().anyMatch(node -> node.call != null && node.call.limits() && followsSort(node.first))) {
+            settings.put("rondo.accept", "lost-order"); // Rondo cannot know that the limit's own sort has no ties
+        }
+    }
+
+    private boolean followsSort(int dataset) {
+        Node node = nodes.get(dataset);
+        return node.call != null && (node.call.sorts() || followsSort(node.first));
     }
 
     private int read(Schema schema) throws Exception {
