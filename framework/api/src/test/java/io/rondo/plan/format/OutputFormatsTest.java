@@ -202,7 +202,7 @@ class OutputFormatsTest {
 
     /** A mark at the start of a file is no part of its text. */
     private static void assumeNoByteOrderMark(byte[] file) {
-        Assume.that(!HexFormat.of().formatHex(file).matches("(efbbbf|fffe..00|feff00).*"));
+        Assume.that(!HexFormat.of().formatHex(file).matches("(efbbbf|fffe|feff|0000feff).*"));
     }
 
     @Provide
