@@ -1,9 +1,11 @@
 package io.rondo.jdbc.sqlite;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.jdbc.connection.JdbcUrl;
 import io.rondo.jdbc.connection.Session;
@@ -13,6 +15,7 @@ import io.rondo.jdbc.sql.SqlType;
 import io.rondo.jdbc.sql.SqlWords;
 import io.rondo.jdbc.write.Batch;
 import io.rondo.jdbc.write.DeclaredTypes;
+import io.rondo.jdbc.write.ExactValues;
 import io.rondo.jdbc.write.InsertBatch;
 import io.rondo.jdbc.write.Load;
 import io.rondo.jdbc.write.LoadRules;
@@ -212,6 +215,25 @@ final class SqliteServer extends Server {
         return affinity(declared.type().text()).equals(affinity(usual))
                 ? Optional.of(declared.type().toString())
                 : Optional.empty();
+    }
+
+    /** A decimal that may have too many digits is staged as text. It stays text only if one has. */
+    @Override
+    public String fitted(String table, RowType.Field field, String declared, String staged) throws SQLException {
+        if (!(field.type() instanceof ScalarType decimal)
+                || decimal.kind() != ScalarType.Kind.DECIMAL
+                || !declared.equals("TEXT")) {
+            return declared;
+        }
+        String column = quoted(field.name());
+        if (rows("SELECT 1 FROM " + staged + " WHERE NOT " + SqliteValues.isKeptAsNumber(column) + " LIMIT 1")
+                .isEmpty()) {
+            return SqliteValues.declareNumber(decimal);
+        }
+        Connectors.notice("The new column " + field.name() + " of " + table
+                + " is TEXT, since SQLite's numbers keep only " + ExactValues.DOUBLE_DIGITS
+                + " digits. SQL compares its values as text. For a column of numbers, round them.");
+        return declared;
     }
 
     /** SQLite's rule for how a column converts values. One whose values do not fit its type needs another affinity. */

@@ -40,10 +40,7 @@ final class SqliteValues {
             case BOOLEAN -> "BOOLEAN";
             case BYTE, SHORT, INT, LONG -> "INTEGER";
             case FLOAT, DOUBLE -> "REAL";
-            case DECIMAL ->
-                scalar.precision() <= DOUBLE_DIGITS
-                        ? "DECIMAL(" + scalar.precision() + ", " + scalar.scale() + ")"
-                        : "TEXT";
+            case DECIMAL -> scalar.precision() <= DOUBLE_DIGITS ? declareNumber(scalar) : "TEXT";
             case STRING, FORMATTED -> "TEXT";
             case BYTES -> "BLOB";
             case DATE -> "DATE";
@@ -51,6 +48,21 @@ final class SqliteValues {
             case INSTANT -> "TIMESTAMP";
             case LOCAL_DATE_TIME -> "DATETIME";
         };
+    }
+
+    static String declareNumber(ScalarType decimal) {
+        return decimal.hasDeclaredDigits()
+                ? "DECIMAL(" + decimal.precision() + ", " + decimal.scale() + ")"
+                : "DECIMAL";
+    }
+
+    /** The condition under which a column of numbers keeps the value of a decimal's text. */
+    static String isKeptAsNumber(String column) {
+        String digits = "ltrim(replace(iif(instr(%1$s, '.'), rtrim(%1$s, '0'), %1$s), '.', ''), '-0')";
+        // An exponent of three digits may be beyond a double.
+        return ("(length(" + digits + ") <= " + DOUBLE_DIGITS + " AND %1$s NOT GLOB '*E?[0-9][0-9][0-9]*'"
+                        + " OR CAST(CAST(%1$s AS INTEGER) AS TEXT) = %1$s)")
+                .formatted(column);
     }
 
     static UnaryOperator<Object> encoder(SqlType column, ColumnType component) {
@@ -135,7 +147,7 @@ final class SqliteValues {
             return shortest.longValue();
         } else if (shortest.precision() > DOUBLE_DIGITS) {
             throw new BadValue("SQLite would keep only " + DOUBLE_DIGITS + " digits of " + ExactValues.shown(number)
-                    + ". Round it, or use a column of TEXT");
+                    + ". Round it, or use a column of TEXT, which a table gets if it is created with such a value");
         }
         return ExactValues.wide(number, column);
     }

@@ -32,6 +32,7 @@ public final class Migration {
     private final Server server;
     private final String table;
     private final LoadRules mode;
+    private final List<RowType.Field> fields;
     private final Map<String, SqlType> present;
     private final List<String> kept = new ArrayList<>();
     private final List<String> dropped;
@@ -48,6 +49,7 @@ public final class Migration {
      */
     Migration(Server server, String table, RowType<?> row, List<Integer> key, LoadRules mode) throws SQLException {
         this.mode = mode;
+        this.fields = row.fields();
         DeclaredTypes source = mode.declared();
         this.server = server;
         this.table = table;
@@ -225,7 +227,12 @@ public final class Migration {
      */
     List<String> statements(String staged) throws SQLException {
         List<String> statements = new ArrayList<>();
-        added.forEach((column, type) -> statements.add(server.addition(table, column, type)));
+        for (RowType.Field field : fields) {
+            if (added.containsKey(field.name())) {
+                statements.add(server.addition(
+                        table, field.name(), server.fitted(table, field, added.get(field.name()), staged)));
+            }
+        }
         Set<String> relaxed = new HashSet<>();
         for (String column : server.requiredColumns(table)) {
             if (dropped.contains(column)

@@ -3,6 +3,7 @@ package io.rondo.jdbc.write;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.RowType;
 import io.rondo.jdbc.connection.JdbcUrl;
 import io.rondo.jdbc.connection.Session;
 import io.rondo.jdbc.sql.QualifiedName;
@@ -293,6 +294,16 @@ public abstract class Server implements AutoCloseable {
     public List<String> alterations(String table, String column, Optional<String> type, boolean relaxed)
             throws SQLException {
         return List.of(alteration(table, column, type, relaxed));
+    }
+
+    /**
+     * The type of a new column, once its values are staged.
+     *
+     * @param declared the type in which they are
+     * @param staged the job's rows as an item of FROM
+     */
+    public String fitted(String table, RowType.Field field, String declared, String staged) throws SQLException {
+        return declared;
     }
 
     /** Whether a column without a {@linkplain #hasWidths width} would store a component's text as a number. */

@@ -72,7 +72,8 @@ public record StagingTable(String name, String table, RowType<?> type, LoadRules
             server.createStaging(
                     name,
                     table,
-                    declarations(server, false) + mark(server).map(", "::concat).orElse(""));
+                    declarations(server, false, Optional.empty())
+                            + mark(server).map(", "::concat).orElse(""));
             Load load = load(server, List.of());
             server.requireCreatable(table, load.change().definition());
             load.checkRows();
@@ -241,15 +242,24 @@ public record StagingTable(String name, String table, RowType<?> type, LoadRules
 
     /** @param receipts of the chosen attempts, for this table and others */
     Load load(Server server, List<String> receipts) throws SQLException {
-        Load plain = load(server, receipts, List.of(), List.of());
-        if (!mode.mirrors() || !server.exists(table)) {
+        Load plain = load(server, receipts, Optional.empty(), List.of(), List.of());
+        if (!mode.createsTable()) {
+            return plain;
+        } else if (!server.exists(table)) {
+            return load(server, receipts, Optional.of(plain.source()), List.of(), List.of());
+        } else if (!mode.mirrors()) {
             return plain;
         }
         Migration migration = migration(server);
-        return load(server, receipts, migration.statements(plain.source()), migration.dropped());
+        return load(server, receipts, Optional.empty(), migration.statements(plain.source()), migration.dropped());
     }
 
-    private Load load(Server server, List<String> receipts, List<String> alterations, List<String> dropped)
+    private Load load(
+            Server server,
+            List<String> receipts,
+            Optional<String> staged,
+            List<String> alterations,
+            List<String> dropped)
             throws SQLException {
         List<Column> columns = columns(server);
         boolean fills = mode.copies() && server.exists(table);
@@ -257,7 +267,7 @@ public record StagingTable(String name, String table, RowType<?> type, LoadRules
                 mode.replaced(),
                 quoted(columns, mode.key()),
                 quoted(columns, mode.added()),
-                mode.createsTable() ? declarations(server, true) : "",
+                mode.createsTable() ? declarations(server, true, staged) : "",
                 version(columns),
                 !mode.mark().isEmpty(),
                 alterations,
@@ -298,8 +308,12 @@ public record StagingTable(String name, String table, RowType<?> type, LoadRules
         return String.join("", quoted(columns, mode.version()));
     }
 
-    /** The columns of a table that is made from the record. */
-    private String declarations(Server server, boolean withConstraints) throws SQLException {
+    /**
+     * The columns of a table that is made from the record.
+     *
+     * @param staged the rows to which their types are {@linkplain Server#fitted fitted}
+     */
+    private String declarations(Server server, boolean withConstraints, Optional<String> staged) throws SQLException {
         List<Integer> key = fields(type, mode.primaryKey());
         List<String> parts = new ArrayList<>();
         for (int i = 0; i < type.fields().size(); i++) {
@@ -309,8 +323,9 @@ public record StagingTable(String name, String table, RowType<?> type, LoadRules
             }
             // A mirror leaves constraints to its source, and SQLite could not drop this one later.
             boolean required = key.contains(i) || !(field.type().nullable() || mode.mirrors());
+            String declared = mode.declared().declare(server, field, key.contains(i) ? key.size() : 0);
             parts.add(server.quoted(field.name()) + " "
-                    + mode.declared().declare(server, field, key.contains(i) ? key.size() : 0)
+                    + (staged.isPresent() ? server.fitted(table, field, declared, staged.get()) : declared)
                     + (withConstraints && required ? " NOT NULL" : ""));
         }
         if (withConstraints && !key.isEmpty()) {
