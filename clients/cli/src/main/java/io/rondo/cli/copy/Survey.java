@@ -125,9 +125,7 @@ public final class Survey {
                 (given.has("compare") ? "Cannot read " : "Cannot write ")
                         + survey.target.map(Object::toString).orElse(given.to()),
                 () -> survey.transfers(tables));
-        // A run id needs a target that keeps it.
-        boolean hasId = !settings.getOrDefault(SettingKey.RUN_ID.key(), "").isEmpty();
-        boolean isIdle = isEmpty || (!hasId && transfers.stream().anyMatch(survey::lacksTypes));
+        boolean isIdle = isEmpty || transfers.stream().anyMatch(survey::lacksTypes);
         notes.forEach(note -> source.tell(note, survey::isTyped));
         orRefuse("input-unreadable", unreadable, () -> survey.noticesOfSource(transfers))
                 .forEach(Warnings::notice);
