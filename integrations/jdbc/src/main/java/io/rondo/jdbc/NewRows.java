@@ -36,8 +36,10 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -151,13 +153,34 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
     @Override
     public boolean isUnique(List<String> names) throws Exception {
         all.requireReachable();
-        List<String> key = call(session -> all.begin(session, "").primaryKey());
-        List<Integer> fields = names.stream()
-                .map(all.type()::fieldOf)
-                .filter(field -> field >= 0)
-                .toList();
-        return !key.isEmpty()
-                && key.stream().map(SqlWords::name).map(all.type()::fieldOf).allMatch(fields::contains);
+        Set<Integer> key = fieldsOfKey();
+        return !key.isEmpty() && !key.contains(-1) && fieldsOf(names).containsAll(key);
+    }
+
+    private Set<Integer> fieldsOfKey() throws Exception {
+        return fieldsOf(call(session -> all.begin(session, "").primaryKey()).stream()
+                .map(SqlWords::name)
+                .toList());
+    }
+
+    /** Has -1 for a column without a component. */
+    private Set<Integer> fieldsOf(List<String> columns) {
+        return columns.stream().map(all.type()::fieldOf).collect(Collectors.toSet());
+    }
+
+    @Override
+    public Optional<Size> sizeByKey(List<String> names) throws Exception {
+        Set<Integer> key = fieldsOfKey();
+        if (key.isEmpty() || key.contains(-1) || !key.equals(fieldsOf(names))) {
+            return Optional.empty();
+        }
+        JobSnapshots snapshots = all.reading().snapshots(all.database());
+        String snapshot = snapshots.forTasks(all.database());
+        Optional<Moment> moment = all.moment(snapshots);
+        try (Link link = new Link(all.database()).at(moment)) {
+            long rows = link.call(session -> all.begin(session, snapshot).count(Clause.ALWAYS));
+            return Optional.of(new Size(rows, moment.isPresent() || !snapshot.isEmpty()));
+        }
     }
 
     private static String typeOf(SourceColumn column) {

@@ -173,6 +173,14 @@ record TableSink<R>(Database database, String table, RowType<R> type, LoadRules 
         return mode.mirrors();
     }
 
+    @Override
+    public long size() throws Exception {
+        try (Session session = database.connect();
+                Server server = Server.on(session, database.url(), "", "")) {
+            return server.exists(table) ? server.number("SELECT count(*) FROM " + table) : 0;
+        }
+    }
+
     /** A user may have the right to add rows and not to read them. What else is wrong, the reservation reports. */
     @Override
     public State inspect(Optional<String> earlier) throws Exception {

@@ -10,6 +10,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Text;
+import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.base.log.ProcessLog;
 import io.rondo.client.JobFailed;
@@ -265,6 +266,79 @@ class MirrorTest extends ReadDatabases {
                 .nothingNew());
         assertCopied("other", First.class);
         assertCopied("twin", Id.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aMirrorThatKeepsDeletedRowsIsRefused(Kind kind) throws Exception {
+        createItems(kind);
+        String url = "jdbc:sqlite:" + directory.resolve("copy.db");
+        Jdbc copy = Jdbc.database(url);
+        assertNoticesDeletes(
+                kind, copy.table("twin", Id.class, WriteMode.upsert("id").mirroring()));
+        try (Connection connection = DriverManager.getConnection(url)) {
+            connection.createStatement().execute("DELETE FROM twin");
+        }
+        run(program);
+        assertEquals(rows(shop.rows("items", Id.class)), rows(copy.rows("twin", Id.class)));
+    }
+
+    @Test
+    void soIsOneInIceberg() throws Exception {
+        createItems(Kind.SQLITE);
+        assertNoticesDeletes(
+                Kind.SQLITE, lakeTable("twin").upsert(Id.class, "id").mirroring());
+    }
+
+    private void assertNoticesDeletes(Kind kind, Sink<Object, Id> twin) throws Exception {
+        String position = directory.resolve("position").toString();
+        run(plan -> plan.read(shop.incrementalRows("items", "amount", Id.class, position))
+                .map(row -> new Id(row.id() + 100))
+                .map(row -> new Id(row.id() - 100))
+                .write(twin));
+        for (int amount : List.of(30, 40)) {
+            sql(kind, "UPDATE items SET amount = " + amount + " WHERE id = 2");
+            assertFalse(run(program).nothingNew());
+        }
+        assertTrue(run(program).nothingNew());
+
+        sql(kind, "DELETE FROM items WHERE id = 1");
+        assertEquals(
+                "mirror-keeps-rows",
+                assertThrows(JobFailed.class, () -> run(program)).code());
+        sql(kind, "INSERT INTO items VALUES (3, 50, 'c')");
+        run(program);
+        sql(kind, "INSERT INTO items VALUES (4, 60, 'd')"); // the source is again as large as its mirror
+        assertEquals(
+                "mirror-keeps-rows",
+                assertThrows(JobFailed.class, () -> run(program)).code());
+        assertFalse(rondo.setting("rondo.accept", "mirror-keeps-rows")
+                .run(Current.class)
+                .nothingNew());
+    }
+
+    record Version(int id, int amount) {}
+
+    @Test
+    void aTableThatIsMeantToOutgrowItsSourceIsNotRefused() throws Exception {
+        createItems(Kind.SQLITE);
+        for (int run = 0; run < 3; run++) {
+            sql(Kind.SQLITE, "UPDATE items SET amount = amount + 100");
+            run(plan -> {
+                var changes = plan.read(shop.incrementalRows(
+                        "items",
+                        "amount",
+                        Version.class,
+                        directory.resolve("position").toString()));
+                changes.write(shop.table(
+                        "twin", Version.class, WriteMode.upsert("id", "amount").mirroring()));
+                changes.flatMap(row -> List.of(new Id(row.id()), new Id(-row.id())), Id.class)
+                        .write(shop.table(
+                                "other", Id.class, WriteMode.upsert("id").mirroring()));
+            });
+        }
+        assertEquals(6, rows(shop.rows("twin", Version.class)).size());
+        assertEquals(4, rows(shop.rows("other", Id.class)).size());
     }
 
     record Marked(int id, boolean gone) {}

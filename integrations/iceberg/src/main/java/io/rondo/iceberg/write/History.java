@@ -4,6 +4,8 @@ import io.rondo.engine.planned.runs.Evidence.Fate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.iceberg.DataOperations;
@@ -40,6 +42,16 @@ record History(String uuid, long head, long newest, long sequence, boolean hadRo
                 metadata.lastSequenceNumber(),
                 head != null
                         && (head.summary() == null || !"0".equals(head.summary().get("total-records"))));
+    }
+
+    /** By its summary. A position may be deleted twice, and one equality delete may remove all rows. */
+    static long leastRows(Snapshot snapshot) {
+        Map<String, String> summary = Objects.requireNonNullElse(snapshot.summary(), Map.of());
+        String records = summary.get(SnapshotSummary.TOTAL_RECORDS_PROP);
+        String deleted = summary.get(SnapshotSummary.TOTAL_POS_DELETES_PROP);
+        return records == null || deleted == null || !"0".equals(summary.get(SnapshotSummary.TOTAL_EQ_DELETES_PROP))
+                ? 0
+                : Long.parseLong(records) - Long.parseLong(deleted);
     }
 
     private static TableMetadata metadata(Table table) {

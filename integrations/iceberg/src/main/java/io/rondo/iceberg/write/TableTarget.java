@@ -287,6 +287,13 @@ public record TableTarget(
     }
 
     @Override
+    public long size() throws Exception {
+        try (OpenCatalog catalog = connect()) {
+            return find(catalog).map(branch::head).map(History::leastRows).orElse(0L);
+        }
+    }
+
+    @Override
     public String mark(List<TrackedSink> group, String job) throws Exception {
         try (OpenCatalog catalog = connect()) {
             return TableCommitter.snapshotOf(catalog.load(address), job)

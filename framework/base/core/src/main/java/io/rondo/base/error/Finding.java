@@ -33,6 +33,8 @@ public enum Finding {
     INPUT_ALL_BAD,
     /** A mirror that keeps deleted rows has to replace a table that has some. */
     KEPT_ROWS_LOST,
+    /** A program's mirror has more rows than its source. */
+    MIRROR_KEEPS_ROWS,
     /** A result depends on state of which several tasks would each have a part. */
     STATE_ACROSS_TASKS,
     /** A target has the contents of an input file already. */

@@ -76,6 +76,11 @@ public interface TrackedSink {
     /** Whether the program has declared the table a copy of its source. */
     boolean mirrors();
 
+    /** How many rows the table is known to have, at the least. For a mirror. */
+    default long size() throws Exception {
+        return 0;
+    }
+
     /**
      * Looks at the table, and changes nothing.
      *

@@ -173,6 +173,9 @@ final class Increments {
         }
         readings.forEach(Reading::fixEnd);
         readings.forEach(reading -> news.add(reading.source == null ? reading.ofFiles() : reading.ofSource()));
+        if (purpose == Purpose.RUN && mirror.isEmpty() && !Warnings.accepts(Finding.MIRROR_KEEPS_ROWS)) {
+            readings.forEach(Reading::compareSizes);
+        }
     }
 
     /** As {@link Evidence#input}. Throws what would stop a run from reading the files. It is the only question to this object. */
@@ -399,6 +402,23 @@ final class Increments {
                 cut = () -> sources.ask(source, fixed);
             } else if (source != null) {
                 cut = () -> after(from);
+            }
+        }
+
+        void compareSizes() {
+            if (source instanceof TrackedSource tracked) {
+                for (TrackedSink table : routes.copiesOf(numbers.get(0))) {
+                    sources.ask(source, () -> tracked.sizeByKey(table.keyColumns()))
+                            .ifPresent(size -> SinkCalls.ask(
+                                    storages,
+                                    () -> DeletedRows.refuse(
+                                            table.target(),
+                                            ConnectorFailure.calling(table.target(), table::size),
+                                            source.name(),
+                                            size,
+                                            last,
+                                            move.next())));
+                }
             }
         }
 

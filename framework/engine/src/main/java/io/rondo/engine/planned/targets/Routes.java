@@ -252,10 +252,13 @@ final class Routes {
     }
 
     private boolean feedsAlone(int input, TrackedSink table) {
-        return ends.stream()
-                .filter(end -> end.table().map(TrackedSink::target).equals(Optional.of(table.target())))
+        return endsIn(table)
                 .flatMapToInt(end -> end.origins.all.stream())
                 .noneMatch(other -> other != input && incremental.get(other));
+    }
+
+    private Stream<End> endsIn(TrackedSink table) {
+        return ends.stream().filter(end -> end.table().map(TrackedSink::target).equals(Optional.of(table.target())));
     }
 
     private boolean isUpserted(int input) {
@@ -267,6 +270,28 @@ final class Routes {
     boolean isMirrored(int input) {
         List<TrackedSink> tables = tablesOf(input);
         return isUpserted(input) && !tables.isEmpty() && tables.stream().allMatch(TrackedSink::mirrors);
+    }
+
+    /** The mirrors that get nothing but at most one row for each of an input's, and so cannot outgrow it by right. */
+    List<TrackedSink> copiesOf(int input) {
+        return plan.steps().stream()
+                .filter(step -> isAtMostOneForOne(step, input))
+                .flatMap(step -> step.action() instanceof Action.Write write
+                        ? TrackedSink.of(plan.outputs().get(write.output()).destination()).stream()
+                        : Stream.empty())
+                .filter(table -> table.mirrors() && table.effect() == Effect.UPSERTS)
+                .filter(table -> endsIn(table).count() == 1)
+                .toList();
+    }
+
+    private boolean isAtMostOneForOne(Step step, int input) {
+        if (step.action() instanceof Action.Read read) {
+            return read.input() == input;
+        }
+        return step.inputs().size() == 1
+                && goesRowByRow(step)
+                && !(step.form() instanceof Form.FlatMap)
+                && isAtMostOneForOne(plan.input(step, 0), input);
     }
 
     /** The targets of all mirrors, also of those that are replaced. */
