@@ -21,6 +21,7 @@ import io.rondo.tests.jdbc.WrittenDatabases.Kind;
 import io.rondo.tests.jdbc.WrittenDatabases.Schema;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -37,7 +38,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a target that remembers its files skips, refuses and loads. */
@@ -164,6 +167,94 @@ class CopyOfKnownFilesTest {
         assertRefused("loaded-before", file("a.jsonl", "{\"id\":1}\r\n{\"id\":2}\r\n"), "--append");
     }
 
+    /** A name, options, and contents with places for the hour of the export and for the ids of two rows. */
+    static Stream<Arguments> layouts() {
+        return Stream.of(
+                Arguments.of("a.csv", "", "Report of %d o'clock\nNorth\n\nid,name\n%d,x\n%d,y\n"),
+                Arguments.of("a.csv", "-Drondo.csv=footer=1", "id,name\n%2$d,x\n%3$d,y\nMade at %1$d o'clock\n"),
+                Arguments.of("a.csv.gz", "", "id,name\n%2$d,x\n%3$d,y\n"),
+                Arguments.of("a.json", "", "[\n {\n  \"id\": %2$d\n },\n {\n  \"id\": %3$d\n }\n]\n"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("layouts")
+    void aCorrectionIsKnownByItsFirstRowWhereverThatStands(String name, String option, String text) throws Exception {
+        create(Kind.SQLITE);
+        String[] options = ("--append " + option).strip().split(" ", -1);
+        copy(0, packedByName(name, text.formatted(9, 1, 2)), options);
+        assertRefused("loaded-before", packedByName(name, text.formatted(10, 1, 3)), options);
+        copy(0, packedByName(name, text.formatted(9, 4, 2)), options);
+        assertRows(4);
+    }
+
+    private Path packedByName(String name, String text) throws IOException {
+        Path file = file(name, text);
+        if (name.endsWith(".gz")) {
+            try (OutputStream packed = new GZIPOutputStream(Files.newOutputStream(file))) {
+                packed.write(text.getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return file;
+    }
+
+    @Test
+    void aFirstLineThatMayBeAHeaderMakesNoRevision() throws Exception {
+        String out = directory.resolve("out").toString();
+        try (Rondo rondo = Rondo.embedded()) {
+            for (String word : List.of("apple", "acorn")) {
+                append(rondo, List.of(file("a.txt", "word\n" + word + "\n").toString()), "a", out);
+            }
+            List<String> grown = List.of(file("a.txt", "word\nacorn\nant\n").toString());
+            assertEquals(
+                    "loaded-before",
+                    assertThrows(JobFailed.class, () -> append(rondo, grown, "a", out))
+                            .code());
+        }
+    }
+
+    @Test
+    void aDirectoryKnowsTheFileFromWhichACopyHasMadeIt() throws Exception {
+        String january = file("january.csv", "id\n1\n2\n").toString();
+        String february = file("february.csv", "id\n3\n").toString();
+        String out = directory.resolve("out").toString();
+        Commands.run(0, List.of("copy", january, out));
+        assertKnown(january, out);
+        Commands.run(0, List.of("copy", february, out, "--append"));
+        assertKnown(january, out);
+
+        for (int run = 0; run < 2; run++) {
+            assertFalse(Commands.run(0, List.of("copy", february, out, "--overwrite"))
+                    .has("nothingNew"));
+            assertKnown(february, out);
+            Commands.run(0, List.of("copy", january, out, "--append"));
+        }
+
+        Disk.deleteTree(Path.of(out));
+        Commands.run(0, List.of("copy", january, out, "--append"));
+        Commands.run(0, List.of("copy", february, out, "--append"));
+        create(Kind.SQLITE);
+        copy(0, Path.of(out), "--append");
+        assertRows(3);
+    }
+
+    /** Alone it is a retry, and beside a new file it is refused. */
+    private void assertKnown(String input, String out) throws Exception {
+        assertTrue(Commands.run(0, List.of("copy", input, out, "--append")).has("nothingNew"));
+        String more = input + "," + file("march.csv", "id\n4\n");
+        String printed = Commands.run(2, List.of("copy", more, out, "--append")).toString();
+        assertTrue(printed.contains("loaded-before"), printed);
+    }
+
+    @Test
+    void aRunIdFixesNoTypesEither() throws Exception {
+        schema = databases.newSchema(Kind.SQLITE);
+        copy(0, file("1.csv", "id,amount\n"), "--append", "--run-id", "monday");
+        copy(0, file("2.csv", "id,amount\n1,9.5\n2,10.5\n"), "--append", "--run-id", "tuesday");
+        copy(0, directory.resolve("1.csv"), "--append", "--run-id", "monday");
+        assertEquals(List.of("10.5"), schema.sql("SELECT max(amount) FROM events"));
+        assertRows(2);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"--append", "--incremental"})
     void aFirstDeliveryWithoutRowsFixesNoTypes(String option) throws Exception {
@@ -227,11 +318,12 @@ class CopyOfKnownFilesTest {
     void aCommonHeaderMakesNoRevision() throws Exception {
         create(Kind.SQLITE);
         for (String header : List.of("id\n", "sep=;\r\nid\r\n")) {
-            file("in/none.csv", header);
-            file("in/some.csv", header + "1\n");
-            copy(0, directory.resolve("in"), "--append");
-            copy(0, file("in/none.csv", header + "2\n"), "--append");
-            copy(0, file("in/some.csv", header + "10\n"), "--append");
+            String in = "in" + header.length();
+            file(in + "/none.csv", header);
+            file(in + "/some.csv", header + "1\n");
+            copy(0, directory.resolve(in), "--append");
+            copy(0, file(in + "/none.csv", header + "2\n"), "--append");
+            copy(0, file(in + "/some.csv", header + "10\n"), "--append");
         }
         assertRows(6);
     }

@@ -18,7 +18,6 @@ import io.rondo.plan.compress.Decompression;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
@@ -42,26 +42,13 @@ final class FileDigests {
 
     private static final int BUFFER_BYTES = 128 << 10;
 
-    /** A header and one row. */
-    private static final int START_LINES = 2;
-
     /** They mostly wait for a server. */
     private static final int REMOTE_THREADS = 16;
 
     private final Map<String, String> settings;
 
-    /**
-     * A text's path and its first lines, which it keeps when it grows or a later row is corrected.
-     *
-     * @param key as in a {@link Memo}
-     * @param length of the lines, in bytes
-     */
-    record Start(String key, int length) {}
-
-    private record Digest(FileContents contents, List<Start> starts) {}
-
     /** By the files' URIs and identities. */
-    private final Map<String, Optional<Digest>> known = new ConcurrentHashMap<>();
+    private final Map<String, Optional<FileContents>> known = new ConcurrentHashMap<>();
 
     FileDigests(Map<String, String> settings) {
         this.settings = settings;
@@ -79,16 +66,19 @@ final class FileDigests {
 
     /** In the order of the files; empty for one that the submitter cannot read, as its tasks may. */
     List<Optional<FileContents>> of(Input<?, ?> input, List<Found> files) {
+        return sideBySide(files, found -> of(input, found));
+    }
+
+    /** The answer for each file, in their order. */
+    static <T> List<T> sideBySide(List<Found> files, Function<Found, T> question) {
         long bytes = files.stream().mapToLong(found -> found.file().length()).sum();
         if (files.size() < 4 && bytes <= PIECE_BYTES) {
-            return files.stream().map(found -> of(input, found)).toList();
+            return files.stream().map(question).toList();
         }
         boolean local = files.get(0).storage().scheme().equals("file");
         ForkJoinPool threads = new ForkJoinPool(local ? Runtime.getRuntime().availableProcessors() : REMOTE_THREADS);
         try {
-            return threads.submit(() -> files.parallelStream()
-                            .map(found -> of(input, found))
-                            .toList())
+            return threads.submit(() -> files.parallelStream().map(question).toList())
                     .join();
         } finally {
             threads.shutdown();
@@ -96,17 +86,8 @@ final class FileDigests {
     }
 
     Optional<FileContents> of(Input<?, ?> input, Found found) {
-        return digest(input, found).map(Digest::contents);
-    }
-
-    /** That of one line, and that of two if the file has them. None for a file that is compressed, or no text. */
-    List<Start> starts(Input<?, ?> input, Found found) {
-        return digest(input, found).map(Digest::starts).orElse(List.of());
-    }
-
-    private Optional<Digest> digest(Input<?, ?> input, Found found) {
         String name = found.file().uri() + " " + found.file().identity();
-        Optional<Digest> contents = known.get(name);
+        Optional<FileContents> contents = known.get(name);
         if (contents == null) {
             try {
                 contents = Optional.of(read(input, found));
@@ -118,7 +99,7 @@ final class FileDigests {
         return contents;
     }
 
-    private Digest read(Input<?, ?> input, Found found) throws IOException {
+    private FileContents read(Input<?, ?> input, Found found) throws IOException {
         FileSlice whole = found.file().whole(WholeFiles.namedCompression(input, settings));
         long length = found.file().length();
         try (InputFile file = found.storage().open(whole)) {
@@ -135,22 +116,8 @@ final class FileDigests {
             String partition = input.format() instanceof NamedColumns columns
                     ? String.join("/", columns.directoriesOf(file, whole))
                     : "";
-            return new Digest(
-                    new FileContents(partition.isEmpty() ? key : Memo.keyOf(key + partition), form, length, checksum),
-                    input.format().decompresses() && unpacked.isEmpty() ? startsOf(whole.uri(), head) : List.of());
+            return new FileContents(partition.isEmpty() ? key : Memo.keyOf(key + partition), form, length, checksum);
         }
-    }
-
-    private static List<Start> startsOf(String uri, byte[] head) {
-        List<Start> starts = new ArrayList<>();
-        for (int end = 0; starts.size() < START_LINES && end < head.length; end++) {
-            while (end < head.length && head[end] != '\n') {
-                end++;
-            }
-            int length = end > 0 && head[end - 1] == '\r' ? end - 1 : end;
-            starts.add(new Start(Memo.keyOf(uri + " " + ofHead(Arrays.copyOf(head, length))), length));
-        }
-        return starts;
     }
 
     /** Empty unless the file is compressed. One that is damaged counts as it is stored. */

@@ -40,7 +40,8 @@ import java.util.stream.Stream;
  *
  * <p>The memos are the state of a target without a name: the last load's place among its job's outputs, and then {@code ;MEMO LOAD} for each.
  * LOAD is the submission that the load's files have in their names, or a dash if it has added none. The last load wrote the list before it had
- * run, and so has a question mark.
+ * run, and so has a question mark. The word {@code whole} follows if the load has made the directory, and so may have files that are named
+ * after no job.
  */
 public record IdList(Storage storage, String directory, Position ids, boolean reserved) {
     private static final Pattern TAGGED = Pattern.compile("-\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
@@ -51,6 +52,7 @@ public record IdList(Storage storage, String directory, Position ids, boolean re
     private static final String MEMOS = "";
     private static final String LAST_LOAD = " ?";
     private static final String NO_FILES = "-";
+    private static final String WHOLE = " whole";
 
     /**
      * One more load.
@@ -128,7 +130,8 @@ public record IdList(Storage storage, String directory, Position ids, boolean re
     }
 
     private static String completed(String memos, byte[] success) {
-        boolean added = Note.counter(success, CounterNames.FILLED + memos.split(";", 2)[0]) > 0;
+        boolean added = memos.contains(LAST_LOAD + WHOLE)
+                || Note.counter(success, CounterNames.FILLED + memos.split(";", 2)[0]) > 0;
         return memos.replace(LAST_LOAD, " " + (added ? ListedFiles.submission(success) : NO_FILES));
     }
 
@@ -167,7 +170,11 @@ public record IdList(Storage storage, String directory, Position ids, boolean re
             }
         }
         Set<String> missing = lines.stream().map(words -> words[3]).collect(Collectors.toSet());
-        Fate ofMissing = missing.isEmpty() ? Fate.INTACT : strikeOffPresent(missing);
+        Optional<String> maker = lines.stream()
+                .filter(words -> words.length > 4)
+                .map(words -> words[3])
+                .findAny();
+        Fate ofMissing = missing.isEmpty() ? Fate.INTACT : strikeOffPresent(missing, maker);
         return new Recollection(
                 lines.stream()
                         .map(words -> new Recalled(
@@ -180,8 +187,12 @@ public record IdList(Storage storage, String directory, Position ids, boolean re
                 0);
     }
 
-    /** Leaves the loads of which the directory has no file, and returns what has become of those. */
-    private Fate strikeOffPresent(Set<String> loads) {
+    /**
+     * Leaves the loads of which the directory has no file, and returns what has become of those.
+     *
+     * @param maker the one that has made the directory
+     */
+    private Fate strikeOffPresent(Set<String> loads, Optional<String> maker) {
         String uri = directory.replaceFirst("/$", "");
         try {
             if (!BucketLayout.isTaken(storage, uri)) {
@@ -192,6 +203,7 @@ public record IdList(Storage storage, String directory, Position ids, boolean re
                 TAGGED.matcher(name)
                         .results()
                         .forEach(tag -> loads.remove(tag.group().substring(1)));
+                maker.filter(any -> !TAGGED.matcher(name).find()).ifPresent(loads::remove);
                 return loads.isEmpty();
             });
             return Fate.REPLACED;
@@ -276,7 +288,8 @@ public record IdList(Storage storage, String directory, Position ids, boolean re
         String kept = load.adds ? ids.targets().getOrDefault(MEMOS, "") : "";
         StringBuilder memos = new StringBuilder().append(load.output);
         memos.append(kept, kept.contains(";") ? kept.indexOf(';') : kept.length(), kept.length());
-        load.memos.forEach(memo -> memos.append(';').append(memo.text()).append(LAST_LOAD));
+        load.memos.forEach(
+                memo -> memos.append(';').append(memo.text()).append(LAST_LOAD).append(load.adds ? "" : WHOLE));
         next.targets().put(MEMOS, memos.toString());
         return next;
     }

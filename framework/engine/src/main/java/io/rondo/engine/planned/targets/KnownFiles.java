@@ -2,7 +2,6 @@ package io.rondo.engine.planned.targets;
 
 import io.rondo.api.Input;
 import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.InputFile;
 import io.rondo.api.io.RecordReader;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
@@ -19,11 +18,10 @@ import io.rondo.engine.planned.listing.WholeFiles;
 import io.rondo.engine.planned.runs.Evidence;
 import io.rondo.engine.planned.runs.Evidence.Fate;
 import io.rondo.engine.planned.runs.Evidence.Likeness;
-import io.rondo.engine.planned.targets.FileDigests.Start;
 import io.rondo.engine.recorded.graph.JobPlan;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -33,7 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /**
  * Asks the targets to which a job adds rows which of its files they have got, and has the job leave its files with them. Only the inputs whose
@@ -57,25 +55,11 @@ final class KnownFiles {
         }
     }
 
-    /** A file as if it ended early. */
-    private record Beginning(InputFile file, long length) implements InputFile {
-        @Override
-        public int read(long position, byte[] target, int offset, int count) throws IOException {
-            return position < length
-                    ? file.read(position, target, offset, (int) Math.min(count, length - position))
-                    : -1;
-        }
-
-        @Override
-        public void close() throws IOException {
-            file.close();
-        }
-    }
-
     private final DefinedJob job;
     private final JobPlan plan;
     private final Memories memories;
     private final FileDigests digests;
+    private final FirstRows firstRows;
 
     /** The inputs that lead to each remembering output. */
     private final Map<Integer, BitSet> inputsOf;
@@ -94,6 +78,7 @@ final class KnownFiles {
         this.inputsOf = inputsOf;
         this.memories = memories;
         this.digests = digests;
+        this.firstRows = new FirstRows(job.request().settings());
     }
 
     boolean areRemembered() {
@@ -131,9 +116,10 @@ final class KnownFiles {
                 .map(FileContents::key)
                 .collect(Collectors.toSet());
         Set<String> keys = new HashSet<>(ofContents);
-        files.stream().flatMap(file -> startsOf(input, file, whole)).forEach(start -> keys.add(start.key()));
+        List<List<String>> starts = startsOf(input, files, whole);
+        starts.forEach(keys::addAll);
         Memo.Recollection recalled = keys.isEmpty() ? Memo.Recollection.NONE : memories.recall(output, keys, whole);
-        // A running load of another file may share a start that is only a header.
+        // A running load of another file may share a first line that is only a header.
         Optional<String> holder = recalled.holder()
                 .flatMap(any -> memories.recall(output, ofContents, whole).holder());
         if (holder.isPresent() && plan.runId().isEmpty()) {
@@ -150,24 +136,25 @@ final class KnownFiles {
                                 Delivery.of(found.memo())));
             }
         }
-        return files.stream().map(file -> matchesOf(input, file, whole, byKey)).toList();
+        return IntStream.range(0, files.size())
+                .mapToObj(i -> matchesOf(input, files.get(i), starts.get(i), byKey))
+                .toList();
     }
 
-    private List<Match> matchesOf(int input, Found file, boolean whole, Map<String, List<Match>> byKey) {
+    private List<Match> matchesOf(int input, Found file, List<String> starts, Map<String, List<Match>> byKey) {
         List<Match> matches = new ArrayList<>();
         digests.of(input(input), file)
                 .ifPresent(own -> byKey.getOrDefault(own.key(), List.of()).stream()
                         .filter(match -> own.mayEqual(match.earlier.contents()))
                         .forEach(matches::add));
-        startsOf(input, file, whole && matches.isEmpty())
-                .filter(start -> byKey.containsKey(start.key()))
-                .filter(start -> hasRows(input(input), file, start.length())) // a header or a title is no evidence
-                .forEach(start -> matches.addAll(byKey.get(start.key())));
+        if (matches.isEmpty()) {
+            starts.forEach(start -> matches.addAll(byKey.getOrDefault(start, List.of())));
+        }
         return matches;
     }
 
-    private Stream<Start> startsOf(int input, Found file, boolean wanted) {
-        return wanted ? digests.starts(input(input), file).stream() : Stream.empty();
+    private List<List<String>> startsOf(int input, List<Found> files, boolean wanted) {
+        return wanted ? firstRows.of(input(input), files) : Collections.nCopies(files.size(), List.of());
     }
 
     /**
@@ -288,21 +275,14 @@ final class KnownFiles {
                         name, target, likeness, skipping.isEmpty() ? "" : skipping + " " + ShellWords.path(name)));
     }
 
+    /** A file that cannot be read as rows is taken to have some. */
     private boolean hasRows(Input<?, ?> input, Found found) {
-        return hasRows(input, found, found.file().length());
-    }
-
-    /** Whether a file's first bytes hold a whole row. A whole file that cannot be read as rows is taken to have some. */
-    private boolean hasRows(Input<?, ?> input, Found found, long bytes) {
         FileSlice whole = found.file()
                 .whole(WholeFiles.namedCompression(input, job.request().settings()));
-        FileSlice first =
-                new FileSlice(whole.uri(), whole.identity(), 0, bytes, bytes, whole.hosts(), whole.compression());
-        try (RecordReader<?, ?> rows =
-                input.format().open(new Beginning(found.storage().open(whole), bytes), first)) {
+        try (RecordReader<?, ?> rows = input.format().open(found.storage().open(whole), whole)) {
             return rows.next();
         } catch (Exception unreadable) {
-            return bytes == whole.fileLength();
+            return true;
         }
     }
 
@@ -355,7 +335,7 @@ final class KnownFiles {
     }
 
     private boolean isReplaced(int output) {
-        return Routes.replacesTable(plan.outputs().get(output));
+        return Routes.makesAnew(plan.outputs().get(output), job.request().mode());
     }
 
     /** What the questions so far have found, for a run that is no retry. */
@@ -375,16 +355,17 @@ final class KnownFiles {
                     boolean exclusive = unnamed && !isReplaced(output);
                     List<Found> listed = files.get(input);
                     List<Optional<FileContents>> contents = digests.of(input(input), listed);
+                    List<List<String>> starts = startsOf(input, listed, unnamed);
                     for (int i = 0; i < listed.size(); i++) {
                         if (contents.get(i).isPresent()) {
                             Delivery delivery = new Delivery(
                                     contents.get(i).get(), listed.get(i).file().modifiedMillis(), work);
                             Memo memo = delivery.memo(reader());
                             memories.leave(output, memo, exclusive);
-                            startsOf(input, listed.get(i), unnamed)
+                            starts.get(i).stream()
                                     .reduce((shorter, longer) -> longer)
                                     .ifPresent(start -> memories.leave(
-                                            output, new Memo(start.key(), memo.reader(), memo.detail()), false));
+                                            output, new Memo(start, memo.reader(), memo.detail()), false));
                         }
                     }
                     if (exclusive && contents.contains(Optional.<FileContents>empty())) {

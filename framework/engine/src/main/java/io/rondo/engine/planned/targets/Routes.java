@@ -140,9 +140,9 @@ final class Routes {
     /**
      * The inputs whose rows the job adds to each of its outputs, by the outputs' places in the plan.
      *
-     * @param toNewTables whether the tables count too that it creates, or empties first
+     * @param toNew whether the tables and directories count too that it creates, or empties first
      */
-    Map<Integer, BitSet> added(boolean toNewTables) {
+    Map<Integer, BitSet> added(boolean toNew) {
         BitSet ofAll = new BitSet();
         ends.stream()
                 .filter(end -> end.output.filter(OutputPlan::main).isPresent())
@@ -151,17 +151,21 @@ final class Routes {
         for (int number = 0; number < plan.outputs().size(); number++) {
             OutputPlan<?, ?> output = plan.outputs().get(number);
             if (ends.stream().anyMatch(end -> end.writes(output) && appends(end))
-                    || (toNewTables && replacesTable(output))) {
+                    || (toNew && makesAnew(output, mode))) {
                 added.put(number, output.main() ? mainInputsOf(output) : (BitSet) ofAll.clone());
             }
         }
         return added;
     }
 
-    static boolean replacesTable(OutputPlan<?, ?> output) {
-        return TrackedSink.of(output.destination())
-                .filter(table -> !table.keepsRows())
-                .isPresent();
+    /** Whether a table or directory will have only the job's rows. */
+    static boolean makesAnew(OutputPlan<?, ?> output, SaveMode mode) {
+        return output.files()
+                .map(files -> !(files.format() instanceof RejectLines)
+                        && Set.of(SaveMode.ERROR_IF_EXISTS, SaveMode.OVERWRITE)
+                                .contains(files.mode().orElse(mode)))
+                .or(() -> TrackedSink.of(output.destination()).map(table -> !table.keepsRows()))
+                .orElse(false);
     }
 
     private boolean appends(End end) {

@@ -98,7 +98,7 @@ public final class Targets {
                     input,
                     positions.isEmpty() ? plan.inputs().get(input).files().isPresent() : positions.containsKey(input));
         }
-        // Only a copy is the same reader whether it makes a table or appends to it.
+        // Only a copy is the same reader whether it makes a target or appends to it.
         Map<Integer, BitSet> added = new Routes(plan, Set.of(), job.request().mode())
                 .added(positions.isEmpty() && settings.containsKey(JobPlan.LOAD_PARAMETERS));
         added.values().forEach(ofOutput -> ofOutput.and(inputs));
