@@ -129,6 +129,23 @@ class CopyMirrorTest extends ReadDatabases {
     }
 
     @Test
+    void aColumnOfSqliteHoldsNumbersUntilADecimalOutgrowsThem() throws Exception {
+        sql(
+                Kind.POSTGRES,
+                "CREATE TABLE fees (id int PRIMARY KEY, fee numeric); INSERT INTO fees VALUES (1, 9.50), (2, 0.00001)");
+        String mirror = databases.url(Kind.POSTGRES) + " jdbc:sqlite:@b.db --tables fees --incremental @position";
+        assertChanges(2, 0, mirror);
+        sql(Kind.POSTGRES, "INSERT INTO fees VALUES (3, 10.25); UPDATE fees SET fee = 9.7 WHERE id = 1");
+        assertChanges(2, 0, mirror);
+        assertEquals(List.of("10.25"), sqlite("b.db", "SELECT max(fee) FROM fees"));
+
+        sql(Kind.POSTGRES, "INSERT INTO fees VALUES (4, 10 / 3.0)");
+        assertChanges(1, 0, mirror);
+        assertEquals(List.of("3.3333333333333333"), sqlite("b.db", "SELECT fee FROM fees WHERE id = 4"));
+        copy(0, mirror + " --compare");
+    }
+
+    @Test
     void aRenamedKeyIsRefusedUntilTheCopyHasItsName() throws Exception {
         sqlite("a.db", TABLE);
         copy(0, MIRROR);

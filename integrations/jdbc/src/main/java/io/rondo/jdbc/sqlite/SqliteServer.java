@@ -236,6 +236,11 @@ final class SqliteServer extends Server {
         return declared;
     }
 
+    @Override
+    public String isFiner(String quoted, SqlType column) {
+        return "NOT " + SqliteValues.isKeptAsNumber(quoted);
+    }
+
     /** SQLite's rule for how a column converts values. One whose values do not fit its type needs another affinity. */
     private static String affinity(String type) {
         return Stream.of("int", "char|clob|text", "blob", "real|floa|doub")
@@ -435,14 +440,26 @@ final class SqliteServer extends Server {
     public boolean provesAccepted(List<Load> loads) throws SQLException {
         for (Load load : loads) {
             boolean onlyInserts = load.appends() || load.change().replaced().equals(LoadRules.ALL_ROWS);
-            if (!creating.contains(load)
-                    || !onlyInserts
-                    || !load.types().equals(columns(load.table()))
-                    || !fitsNewTable(load)) {
+            if (!creating.contains(load) || !onlyInserts || !hasStagedTypes(load) || !fitsNewTable(load)) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** A {@linkplain #fitted fitted} column counts too, unless it is in the key: as texts, 1.5 and 1.50 differ. */
+    private boolean hasStagedTypes(Load load) throws SQLException {
+        Map<String, SqlType> created = columns(load.table());
+        List<String> key = keyOf(bareName(load.table()));
+        return created.keySet().equals(load.types().keySet())
+                && created.entrySet().stream()
+                        .allMatch(
+                                column -> column.getValue().equals(load.types().get(column.getKey()))
+                                        || (column.getValue().name().equals("num") && !key.contains(column.getKey())));
+    }
+
+    private List<String> keyOf(String table) throws SQLException {
+        return session.texts("SELECT name FROM pragma_table_info(?) WHERE pk", table);
     }
 
     /** Evidence: the staging table has as many rows as the receipts say, and as many of them meet the constraints. */
@@ -459,8 +476,7 @@ final class SqliteServer extends Server {
         }
         List<String> counts = rows("SELECT count(*), count(" + fits + " ELSE 1 END) FROM " + load.source())
                 .get(0);
-        String key =
-                Load.each(session.texts("SELECT name FROM pragma_table_info(?) WHERE pk", table), this::quoted, ", ");
+        String key = Load.each(keyOf(table), this::quoted, ", ");
         return counts.stream().allMatch(Long.toString(load.rows())::equals)
                 && (key.isEmpty()
                         || rows("SELECT 1 FROM " + load.source() + " GROUP BY " + key + " HAVING count(*) > 1 LIMIT 1")

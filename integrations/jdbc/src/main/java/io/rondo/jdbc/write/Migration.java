@@ -7,6 +7,7 @@ import io.rondo.formats.table.Tables;
 import io.rondo.jdbc.read.Relation;
 import io.rondo.jdbc.sql.SqlType;
 import io.rondo.jdbc.sql.SqlWords;
+import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -71,7 +72,14 @@ public final class Migration {
                 } else if (server.takesTextForNumber(present.get(column.get()), field.type())) {
                     widened.put(column.get(), declared);
                 } else if (!follows(source, field.name(), column.get(), present.get(column.get()))) {
-                    compare(column.get(), present.get(column.get()), declared);
+                    // In SQLite only a decimal can outgrow its column. A program can round it, and a key cannot change
+                    // its type.
+                    if (server.hasWidths()
+                            || (mode.copies() && !key.contains(i) && row.classOf(i) == BigDecimal.class)) {
+                        compare(column.get(), present.get(column.get()), declared);
+                    } else {
+                        kept.add(column.get());
+                    }
                 }
             } else if (!row.hasDefault(i)) {
                 added.put(field.name(), source.declare(server, field, key.contains(i) ? key.size() : 0));

@@ -216,7 +216,7 @@ public abstract class Server implements AutoCloseable {
         return false;
     }
 
-    /** The condition under which a staged time has more digits than the column's type. */
+    /** The condition under which a staged time or number has more digits than the column's type. */
     public String isFiner(String quoted, SqlType column) {
         return quoted + " <> CAST(" + quoted + " AS " + column.text() + ")";
     }

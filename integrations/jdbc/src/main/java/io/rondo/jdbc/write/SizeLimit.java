@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The length or the digits of a second to which a mirror's column is limited. A component's type has no such limit, so
+ * The length, or the digits of a second or of SQLite's numbers, to which a mirror's column is limited. A component's type has no such limit, so
  * its values are staged without one, and the column is widened only when they exceed it.
  *
  * @param roomy the type of the staged values
@@ -22,7 +22,11 @@ record SizeLimit(SqlType column, SqlType roomy) {
     /** @param wanted the type that a new column would get */
     static Optional<SizeLimit> of(Server server, SqlType column, SqlType wanted) {
         boolean sized = column.size() >= 0 || server.hasWholeSeconds();
-        if (!sized || column.array() || !server.hasWidths()) {
+        if (!server.hasWidths()) {
+            return column.name().equals("num") && wanted.name().equals("text")
+                    ? limit(column, "TEXT")
+                    : Optional.empty();
+        } else if (!sized || column.array()) {
             return Optional.empty();
         } else if (TIMES.contains(column.kind()) && column.size() < ExactTimes.MICRO_DIGITS) {
             String zone = column.name().substring(column.kind().length());
