@@ -15,9 +15,18 @@ final class DeletedRows {
 
     private DeletedRows() {}
 
-    /** @param mirrored how many rows the mirror has before this run */
+    /**
+     * @param mirrored how many rows the mirror has before this run
+     * @param refills whether the job reads its source from the start if the mirror is empty
+     */
     static void refuse(
-            String mirror, long mirrored, String source, TrackedSource.Size size, Position last, Position next) {
+            String mirror,
+            long mirrored,
+            String source,
+            TrackedSource.Size size,
+            Position last,
+            Position next,
+            boolean refills) {
         String key = NOTE + mirror;
         long before = Long.parseLong(last.targets().getOrDefault(key, Long.toString(size.rows())));
         if (mirrored > Math.min(before, size.rows())) {
@@ -27,9 +36,11 @@ final class DeletedRows {
                             + (size.rows() <= before
                                     ? " has only " + size.rows()
                                     : " had only " + before + " at the last run")
-                            + ". An upsert keeps the rows that its source deletes. Nothing was touched. Delete all rows of the"
-                            + " mirror, and the next run fills it anew. To follow deletions in each run, keep the mirror with"
-                            + " bin/rondo copy --incremental.");
+                            + ". An upsert keeps the rows that its source deletes. Nothing was touched. Delete those rows from the mirror"
+                            + (refills
+                                    ? ", or empty it, and the next run fills it with the rows that the source still has"
+                                    : "")
+                            + ". To follow deletions in each run, keep the mirror with bin/rondo copy --incremental.");
         }
         if (size.asRead()) {
             next.targets().put(key, Long.toString(size.rows()));

@@ -417,7 +417,8 @@ final class Increments {
                                             source.name(),
                                             size,
                                             last,
-                                            move.next())));
+                                            move.next(),
+                                            repeatable && routes.isMirrored(numbers.get(0)))));
                 }
             }
         }
