@@ -173,6 +173,7 @@ class CopyOfKnownFilesTest {
                 Arguments.of("a.csv", "", "Report of %d o'clock\nNorth\n\nid,name\n%d,x\n%d,y\n"),
                 Arguments.of("a.csv", "-Drondo.csv=footer=1", "id,name\n%2$d,x\n%3$d,y\nMade at %1$d o'clock\n"),
                 Arguments.of("a.csv.gz", "", "id,name\n%2$d,x\n%3$d,y\n"),
+                Arguments.of("a.jsonl", "", "{\"id\": %2$d}\n{\"id\": %3$d}\n"),
                 Arguments.of("a.json", "", "[\n {\n  \"id\": %2$d\n },\n {\n  \"id\": %3$d\n }\n]\n"));
     }
 
@@ -237,12 +238,25 @@ class CopyOfKnownFilesTest {
         assertRows(3);
     }
 
-    /** Alone it is a retry, and beside a new file it is refused. */
-    private void assertKnown(String input, String out) throws Exception {
-        assertTrue(Commands.run(0, List.of("copy", input, out, "--append")).has("nothingNew"));
-        String more = input + "," + file("march.csv", "id\n4\n");
-        String printed = Commands.run(2, List.of("copy", more, out, "--append")).toString();
+    private static void assertKnown(String input, String out) throws Exception {
+        String printed =
+                Commands.run(2, List.of("copy", input, out, "--append")).toString();
         assertTrue(printed.contains("loaded-before"), printed);
+    }
+
+    @Test
+    void aDirectoryThatAnotherJobHasReplacedSkipsNoFile() throws Exception {
+        create(Kind.SQLITE);
+        schema.sql("INSERT INTO events VALUES (9)");
+        String input = file("in/a.csv", "id\n1\n").getParent().toString();
+        String out = directory.resolve("all/events").toString();
+        Commands.run(0, List.of("copy", input, out));
+        Commands.run(0, List.of("copy", schema.url(), directory + "/all", "--overwrite"));
+        Commands.run(2, List.of("copy", input, out, "--incremental", directory + "/position"));
+        assertKnown(input, out);
+        Commands.run(0, List.of("copy", input, out, "--append", "--accept", "loaded-before"));
+        copy(0, Path.of(out), "--replace-rows");
+        assertRows(2);
     }
 
     @Test

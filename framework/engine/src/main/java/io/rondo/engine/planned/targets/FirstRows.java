@@ -5,20 +5,25 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.RecordReader;
+import io.rondo.engine.data.batch.BatchReader;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.planned.io.Memo;
 import io.rondo.engine.planned.listing.InputFiles.Found;
 import io.rondo.engine.planned.listing.WholeFiles;
 import io.rondo.engine.recorded.reject.RejectingFormat;
 import io.rondo.engine.recorded.reject.RejectingReader;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Finds the keys by which a file is known after it has grown, or a later row was corrected. They stand for its path and the text of its
- * first row, with the columns too that the job does not read. A row in the first line may be a header that the program drops itself, so the
- * next row counts with it. For one thread, which it lends others.
+ * first row, with the columns too that the job does not read. Of plain lines the first may be a header that the program drops itself, so the
+ * second counts with it. For one thread, which it lends others.
  */
 final class FirstRows {
     private final Map<String, String> settings;
@@ -35,14 +40,15 @@ final class FirstRows {
      * line. None for a file without rows, or whose rows have no text.
      */
     List<List<String>> of(Input<?, ?> input, List<Found> files) {
-        return hasTexts(input.format())
-                ? FileDigests.sideBySide(files, file -> of(input, file))
-                : files.stream().map(any -> List.<String>of()).toList();
-    }
-
-    /** Text, and workbooks. To open a file of columns would cost a whole group of its rows. */
-    private static boolean hasTexts(InputFormat<?, ?> format) {
-        return format.decompresses() || (format instanceof RejectingFormat && !format.splittable());
+        InputFormat<?, ?> format = input.format();
+        if (format.decompresses()) {
+            return FileDigests.sideBySide(files, file -> of(input, file));
+        }
+        // An open workbook may fill much of the heap. To open a file of columns would cost a whole group of its rows.
+        boolean workbooks = format instanceof RejectingFormat && !format.splittable();
+        return files.stream()
+                .map(file -> workbooks ? of(input, file) : List.<String>of())
+                .toList();
     }
 
     private List<String> of(Input<?, ?> input, Found found) {
@@ -56,30 +62,38 @@ final class FirstRows {
 
     private List<String> read(Input<?, ?> input, Found found) {
         FileSlice whole = found.file().whole(WholeFiles.namedCompression(input, settings));
-        List<String> keys = new ArrayList<>();
         try (InputFile file = found.storage().open(whole);
                 RecordReader<?, ?> rows = input.format().open(file, whole)) {
-            if (rows instanceof RejectingReader table) {
-                table.setAside((key, line, text, column, reason) -> {});
-            }
-            String start = whole.uri();
-            for (long line = 0; line <= 1 && keys.size() < 2 && rows.next(); ) {
-                String text = null;
-                if (rows instanceof RejectingReader table && rows.key() instanceof Long key) {
-                    text = table.textOf(key);
-                    line = table.lineOf(key);
-                } else if (rows.value() instanceof String value) {
-                    text = rows.key() instanceof String key ? key + "\t" + value : value;
-                }
-                if (text == null) {
-                    return List.of();
-                }
-                start += "\n" + text.strip();
-                keys.add(Memo.keyOf(start));
-            }
-            return keys;
+            List<String> starts = rows instanceof RejectingReader table && rows instanceof BatchReader batches
+                    ? firstRow(table, batches)
+                    : firstLines(rows);
+            return starts.stream()
+                    .map(start -> Memo.keyOf(whole.uri() + "\n" + start))
+                    .toList();
         } catch (Exception | StackOverflowError | LinkageError unreadable) {
             return List.of(); // the task that reads the file says what is wrong with it
         }
+    }
+
+    /** The first good one. It is sought in one batch, since all rows of a large file may be bad. */
+    private static List<String> firstRow(RejectingReader table, BatchReader batches) throws IOException {
+        table.setAside((key, line, text, column, reason) -> {});
+        batches.select(new BitSet());
+        int[] rows = new int[Column.BATCH_ROWS];
+        return batches.nextBatch(rows) > 0
+                ? Stream.ofNullable(table.textOf(batches.key(rows[0])))
+                        .map(String::strip)
+                        .toList()
+                : List.of();
+    }
+
+    private static List<String> firstLines(RecordReader<?, ?> lines) throws Exception {
+        List<String> starts = new ArrayList<>();
+        String start = "";
+        while (starts.size() < 2 && lines.next() && lines.value() instanceof String value) {
+            start += (lines.key() instanceof String key ? key + "\t" : "") + value + "\n";
+            starts.add(start);
+        }
+        return starts;
     }
 }

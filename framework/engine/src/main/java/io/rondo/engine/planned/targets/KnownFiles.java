@@ -41,6 +41,8 @@ final class KnownFiles {
     /** The work of a load that is never repeated as a whole. */
     private static final String NO_WORK = "0";
 
+    private static final long NO_TIME = Long.MIN_VALUE;
+
     /** What a target shows of one file. */
     private record Match(String target, boolean hasRows, boolean byThisReader, Delivery earlier) {
         boolean isOf(Optional<FileContents> contents) {
@@ -353,13 +355,21 @@ final class KnownFiles {
                 .filter(files::containsKey)
                 .forEach(input -> {
                     boolean exclusive = unnamed && !isReplaced(output);
+                    // Another writer's files may pass for those that have made a directory, so their memos skip no
+                    // load.
+                    boolean vague = isReplaced(output)
+                            && plan.outputs().get(output).files().isPresent();
                     List<Found> listed = files.get(input);
                     List<Optional<FileContents>> contents = digests.of(input(input), listed);
                     List<List<String>> starts = startsOf(input, listed, unnamed);
                     for (int i = 0; i < listed.size(); i++) {
                         if (contents.get(i).isPresent()) {
-                            Delivery delivery = new Delivery(
-                                    contents.get(i).get(), listed.get(i).file().modifiedMillis(), work);
+                            Delivery delivery = vague
+                                    ? new Delivery(contents.get(i).get(), NO_TIME, NO_WORK)
+                                    : new Delivery(
+                                            contents.get(i).get(),
+                                            listed.get(i).file().modifiedMillis(),
+                                            work);
                             Memo memo = delivery.memo(reader());
                             memories.leave(output, memo, exclusive);
                             starts.get(i).stream()
