@@ -188,6 +188,13 @@ class CopyOfKnownFilesTest {
         assertRows(4);
     }
 
+    @Test
+    void soItIsIfItWasSavedInAnotherDialect() throws Exception {
+        create(Kind.SQLITE);
+        copy(0, file("a.csv", "id,name\n1,x\n2,y\n"), "--append");
+        assertRefused("loaded-before", file("a.csv", "\"id\";\"name\"\r\n1;\"x\"\r\n2;\"z\"\r\n"), "--append");
+    }
+
     private Path packedByName(String name, String text) throws IOException {
         Path file = file(name, text);
         if (name.endsWith(".gz")) {

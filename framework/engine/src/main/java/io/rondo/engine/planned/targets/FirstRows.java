@@ -18,6 +18,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +27,9 @@ import java.util.stream.Stream;
  * second counts with it. For one thread, which it lends others.
  */
 final class FirstRows {
+    /** What another program may write otherwise when it saves the same row. */
+    private static final Pattern DIALECT = Pattern.compile("[\",;\\s]+");
+
     private final Map<String, String> settings;
 
     /** By the files' URIs. */
@@ -82,7 +86,7 @@ final class FirstRows {
         int[] rows = new int[Column.BATCH_ROWS];
         return batches.nextBatch(rows) > 0
                 ? Stream.ofNullable(table.textOf(batches.key(rows[0])))
-                        .map(String::strip)
+                        .map(text -> DIALECT.matcher(text).replaceAll(" ").strip())
                         .toList()
                 : List.of();
     }
