@@ -252,6 +252,15 @@ class CopyOfKnownFilesTest {
     }
 
     @Test
+    void itKnowsALargeFileByItsBeginningAndLength() throws Exception {
+        String rows = IntStream.range(0, 20_000).mapToObj(n -> n + "\n").collect(Collectors.joining("", "id\n", ""));
+        String out = directory.resolve("out").toString();
+        Commands.run(0, List.of("copy", file("a.csv", rows).toString(), out));
+        assertKnown(file("b.csv", rows).toString(), out);
+        Commands.run(0, List.of("copy", file("c.csv", rows + "7\n").toString(), out, "--append"));
+    }
+
+    @Test
     void aDirectoryThatAnotherJobHasReplacedSkipsNoFile() throws Exception {
         create(Kind.SQLITE);
         schema.sql("INSERT INTO events VALUES (9)");

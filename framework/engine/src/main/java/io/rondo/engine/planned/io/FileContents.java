@@ -15,7 +15,7 @@ public record FileContents(String key, Form form, long length, String checksum) 
     public enum Form {
         /** Not compressed, and read whole. */
         READ,
-        /** Not compressed. The checksum is its storage's, which also depends on how the file was written. */
+        /** Not compressed. The checksum is its storage's stamp, which also depends on how or when the file was written. */
         KEPT,
         PACKED
     }

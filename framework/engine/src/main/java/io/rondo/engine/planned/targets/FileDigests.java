@@ -46,12 +46,15 @@ final class FileDigests {
     private static final int REMOTE_THREADS = 16;
 
     private final Map<String, String> settings;
+    private final boolean onlyHeads;
 
     /** By the files' URIs and identities. */
     private final Map<String, Optional<FileContents>> known = new ConcurrentHashMap<>();
 
-    FileDigests(Map<String, String> settings) {
+    /** @param onlyHeads whether no file is read beyond its beginning, so that its stamp stands in for a checksum */
+    FileDigests(Map<String, String> settings, boolean onlyHeads) {
         this.settings = settings;
+        this.onlyHeads = onlyHeads;
     }
 
     /** Whether its stamp is a checksum. */
@@ -106,7 +109,7 @@ final class FileDigests {
             byte[] head = new byte[(int) Math.min(HEAD_BYTES, length)];
             Storage.readFully(found.file(), file, 0, head);
             Optional<byte[]> unpacked = input.format().decompresses() ? unpacked(file, whole, head) : Optional.empty();
-            boolean kept = length > HEAD_BYTES && keepsChecksums(found.storage());
+            boolean kept = length > HEAD_BYTES && (onlyHeads || keepsChecksums(found.storage()));
             String checksum = kept
                     ? Memo.keyOf(found.storage().stamp(found.file()))
                     : Long.toHexString(length > HEAD_BYTES ? checksum(found) : ofHead(head));

@@ -19,6 +19,7 @@ import io.rondo.engine.planned.runs.Evidence;
 import io.rondo.engine.planned.runs.Evidence.Fate;
 import io.rondo.engine.planned.runs.Evidence.Likeness;
 import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.graph.OutputPlan;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -340,6 +341,13 @@ final class KnownFiles {
         return Routes.makesAnew(plan.outputs().get(output), job.request().mode());
     }
 
+    /** Another writer's files may pass for those with which a job has made a directory, so its memos skip no load, and only refuse. */
+    static boolean isVague(DefinedJob job, int output) {
+        OutputPlan<?, ?> planned = job.plan().outputs().get(output);
+        return planned.files().isPresent()
+                && Routes.makesAnew(planned, job.request().mode());
+    }
+
     /** What the questions so far have found, for a run that is no retry. */
     Evidence.Files found() {
         return new Evidence.Files(List.copyOf(known.values()), false);
@@ -355,16 +363,12 @@ final class KnownFiles {
                 .filter(files::containsKey)
                 .forEach(input -> {
                     boolean exclusive = unnamed && !isReplaced(output);
-                    // Another writer's files may pass for those that have made a directory, so their memos skip no
-                    // load.
-                    boolean vague = isReplaced(output)
-                            && plan.outputs().get(output).files().isPresent();
                     List<Found> listed = files.get(input);
                     List<Optional<FileContents>> contents = digests.of(input(input), listed);
                     List<List<String>> starts = startsOf(input, listed, unnamed);
                     for (int i = 0; i < listed.size(); i++) {
                         if (contents.get(i).isPresent()) {
-                            Delivery delivery = vague
+                            Delivery delivery = isVague(job, output)
                                     ? new Delivery(contents.get(i).get(), NO_TIME, NO_WORK)
                                     : new Delivery(
                                             contents.get(i).get(),

@@ -78,7 +78,11 @@ public final class Targets {
         String option = settings.getOrDefault(SettingKey.INCREMENTAL.key(), "");
         this.positions = scope == Scope.ALL ? IncrementalInputs.of(plan, option) : Map.of();
         Map<Integer, BitSet> remembered = scope == Scope.ALL ? remembered() : Map.of();
-        this.digests = new FileDigests(settings);
+        // A second pass over the input is not worth a memory that only refuses.
+        boolean onlyHeads = plan.runId().isEmpty()
+                && !remembered.isEmpty()
+                && remembered.keySet().stream().allMatch(output -> KnownFiles.isVague(job, output));
+        this.digests = new FileDigests(settings, onlyHeads);
         this.memories = new Memories(plan, remembered.keySet(), storages, paths);
         this.files = new KnownFiles(job, remembered, memories, digests);
         this.increments = new Increments(job, positions, storages, paths, listing, memories, files);
