@@ -159,9 +159,13 @@ class ReusedIdsTest {
     void inADirectory() throws Exception {
         Path out = directory.resolve("out");
         target = List.of(out.toString());
+        copy(0, NONE, "--append", "--run-id", ID);
+        assertFalse(Files.exists(out), "a header gives no types");
+        target = List.of(out.toString(), "--type", "*=Long");
         loads(NONE, ID, "fail");
         isRetry(NONE, ID);
         isNoRetry(ONE, ID, "other input");
+        target = List.of(out.toString());
         Disk.deleteTree(directory.resolve(".out.rondo-ids"));
         tellsRetriesFromOtherLoads(target, () -> delete(out, "part-.*"));
         loads(ONE, "wednesday", "fail");

@@ -510,8 +510,17 @@ class WritingTest {
         Total small = new Total("nl", 1, new BigDecimal("0.1"));
         assertRefused("same key", () -> write(table, Total.class, totals, List.of(small, small)));
         assertThrows(IllegalStateException.class, () -> schema.sql("SELECT * FROM " + table));
-        write(table, Total.class, totals, List.of(small, new Total("NL", 1, null), new Total("nl ", 1, null)));
-        write(table, Total.class, totals, List.of(new Total("nl", 2, new BigDecimal("12345678901234567.2"))));
+        List<Total> few = List.of(small, new Total("NL", 1, null), new Total("nl ", 1, null));
+        List<Total> large = List.of(new Total("nl", 2, new BigDecimal("12345678901234567.2")));
+        write(table, Total.class, totals, few);
+        if (kind == Kind.SQLITE) { // its first values have made a column of numbers
+            assertRefused("15 digits", () -> write(table, Total.class, totals, large));
+            schema.sql("DROP TABLE " + table);
+            write(table, Total.class, totals, large);
+            write(table, Total.class, totals, few);
+        } else {
+            write(table, Total.class, totals, large);
+        }
         assertEquals(List.of("3"), schema.sql("SELECT count(*) FROM " + table));
         String total =
                 schema.sql("SELECT amount FROM " + table + " WHERE orders = 3").get(0);
