@@ -169,7 +169,7 @@ class ReusedIdsTest {
         Disk.deleteTree(directory.resolve(".out.rondo-ids"));
         tellsRetriesFromOtherLoads(target, () -> delete(out, "part-.*"));
         loads(ONE, "wednesday", "fail");
-        copy(0, TWO, "--append");
+        copy(0, TWO, "--append", "--accept", "loaded-before"); // the overwrite has brought it
         isRetry(ONE, "wednesday");
         Disk.deleteTree(out);
         isNoRetry(ONE, "wednesday", "removed");
