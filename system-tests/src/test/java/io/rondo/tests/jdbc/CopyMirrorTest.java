@@ -139,6 +139,10 @@ class CopyMirrorTest extends ReadDatabases {
         assertChanges(2, 0, mirror);
         assertEquals(List.of("10.25"), sqlite("b.db", "SELECT max(fee) FROM fees"));
 
+        sql(
+                Kind.POSTGRES,
+                "INSERT INTO fees SELECT n, 9876543210.12345 - n * 1234.56789 FROM generate_series(5, 504) n");
+        assertChanges(500, 0, mirror);
         sql(Kind.POSTGRES, "INSERT INTO fees VALUES (4, 10 / 3.0)");
         assertChanges(1, 0, mirror);
         assertEquals(List.of("3.3333333333333333"), sqlite("b.db", "SELECT fee FROM fees WHERE id = 4"));

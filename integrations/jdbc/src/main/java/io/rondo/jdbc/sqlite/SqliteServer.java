@@ -271,14 +271,14 @@ final class SqliteServer extends Server {
         String name = bareName(table);
         if (session.texts(INDEXED_COLUMNS, name, name).contains(column)) {
             throw new IllegalPlan("The column " + column + " of " + table
-                    + " would store the source's text as numbers, and SQLite cannot change"
+                    + " holds numbers, but the source needs text, and SQLite cannot change"
                     + " the type of a column in a key or an index. Drop the index, or run DROP TABLE " + table
                     + " to have it copied anew.");
         }
         String alter = "ALTER TABLE " + table;
         return List.of(
                 alter + " ADD COLUMN rondo_retyped " + type.get(),
-                "UPDATE " + table + " SET rondo_retyped = " + quoted(column),
+                "UPDATE " + table + " SET rondo_retyped = " + SqliteValues.asText(quoted(column)),
                 alter + " DROP COLUMN " + quoted(column),
                 alter + " RENAME COLUMN rondo_retyped TO " + quoted(column));
     }

@@ -65,6 +65,13 @@ final class SqliteValues {
                 .formatted(column);
     }
 
+    /** A value for a column of text. SQLite itself may give a short decimal's double 17 digits. */
+    static String asText(String column) {
+        String digits = "printf('%!." + DOUBLE_DIGITS + "g', " + column + ")";
+        return "iif(typeof(" + column + ") = 'real' AND CAST(" + digits + " AS REAL) = " + column + ", " + digits + ", "
+                + column + ")";
+    }
+
     static UnaryOperator<Object> encoder(SqlType column, ColumnType component) {
         UnaryOperator<Object> scalar = scalar(column);
         return component instanceof ScalarType ? scalar : value -> scalar.apply(ExactValues.JSON.of(component, value));
